@@ -21,7 +21,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { type NodeEntry, type Promotion, PromotionShape } from '../policy/cib.ts'
-import { type Block, type Rule, type Value, ValueShape, emptyContext, merged } from '../policy/values.ts'
+import { type NameValueSet, type Rule, type Value, ValueShape, emptyContext, merged } from '../policy/values.ts'
 
 /** The types of transient node attributes, and their conversion to scheduler input. */
 
@@ -140,7 +140,7 @@ export const AttributeSnapshotShape: RecordShape = {
 
 const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 
 export function assigned(current: AttributeValue | null, assignment: Assignment): AttributeValue | null {
   if (assignment.kind === 'Assign') {
@@ -208,7 +208,10 @@ export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedM
 /** Transient attributes override permanent ones of the same name. */
 export function withAttributes(node: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
   let node2: NodeEntry = node
-  const block = Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapValues(values, v => v.parsed) })
+  const block = NameValueSet$({
+    rule: Known$({ kind: 'Known', holds: true }),
+    values: mapValues(values, v => v.parsed),
+  })
   node2 = alter(node2, { transient: append(node2.transient, block) })
   for (const [name2, value] of pairs(values)) {
     const score = value.promotion

@@ -53,11 +53,11 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type AttributesAre,
-  AttributesAreShape,
-  type CibWord,
-  type Obey,
-  ObeyShape,
+  type ApplyRequest,
+  ApplyRequestShape,
+  type AttributesChanged,
+  AttributesChangedShape,
+  type ControllerMessage,
   type Synchronized,
   SynchronizedShape,
 } from '../cluster/messages.ts'
@@ -176,15 +176,15 @@ export const DeliveredUpdateShape: RecordShape = {
 const dampening$ = maker<Dampening>('kind', 'name')
 const Ring$ = maker<Ring>('rep', 'seq')
 const AttributeSnapshot$ = maker<AttributeSnapshot>('since', 'attributes', 'fenced')
-const AttributesOf$ = maker<CibWord>('kind', 'ring', 'snapshot')
+const AttributesOf$ = maker<ControllerMessage>('kind', 'ring', 'snapshot')
 const Announce$ = maker<Announce>('kind', 'word')
 const PendingUpdate$ = maker<PendingUpdate>('update', 'since')
 const DeliveredUpdate$ = maker<DeliveredUpdate>('from', 'id', 'pending')
-const AttributeFlush$ = maker<CibWord>('kind', 'ring', 'name')
+const AttributeFlush$ = maker<ControllerMessage>('kind', 'ring', 'name')
 const AttributeUpdated$ = maker<AttributeUpdated>('kind', 'id', 'result')
-const AttributeSet$ = maker<CibWord>('kind', 'ring', 'id', 'update', 'since')
+const AttributeSet$ = maker<ControllerMessage>('kind', 'ring', 'id', 'update', 'since')
 const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
-const AttributesAre$ = maker<AttributesAre>('kind', 'written')
+const AttributesChanged$ = maker<AttributesChanged>('kind', 'written')
 
 /**
  * The `since` of such an update. No member has this incarnation, so a member of an earlier release ignores the update.
@@ -298,7 +298,7 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
       'the message is for another machine, or from an earlier ring',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
-    .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
+    .with('Obey', () => (x, { body }) => onApplyRequest(x, body as ApplyRequest))
     .with('UpdateAttribute', () => (x, { body }) => onUpdateAttribute(x, body as UpdateAttribute))
     .with('UpdateOfflineAttribute', () => (x, { body }) => onUpdateOfflineAttribute(x, body as UpdateOfflineAttribute))
     .with('dampening', () => (x, { body }) => onDampening(x, body as Dampening))
@@ -393,7 +393,7 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
   }
 }
 
-function onObey(x: AttributesWork, { order }: Obey): void {
+function onApplyRequest(x: AttributesWork, { order }: ApplyRequest): void {
   const { state } = x
   if (!x.asked(55, order.kind === 'ConfirmFenced')) return x.refuse(55) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
@@ -637,7 +637,7 @@ function flush(x: AttributesWork, name2: string): void {
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
-  x.emit(AttributesAre$({ kind: 'AttributesAre', written: keepPairs(all, (n, values) => size(values) !== 0) }))
+  x.emit(AttributesChanged$({ kind: 'AttributesAre', written: keepPairs(all, (n, values) => size(values) !== 0) }))
 }
 
 /** The table as queries on this node see it: with its own undelivered updates. */
@@ -739,8 +739,8 @@ const rules: Rules<AttributesConfig, AttributesState> = {
 }
 
 export const Attributes: Machine<AttributesConfig, AttributesState, {
-  hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute | UpdateOfflineAttribute,
-  emits: AttributeUpdated | Announce | AttributesAre,
+  hears: Transitional | Regular | Synchronized | Announced | ApplyRequest | UpdateAttribute | UpdateOfflineAttribute,
+  emits: AttributeUpdated | Announce | AttributesChanged,
   messages: never,
 }> = {
   kind: 'machine',
@@ -757,12 +757,12 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
     RegularShape,
     SynchronizedShape,
     AnnouncedShape,
-    ObeyShape,
+    ApplyRequestShape,
     UpdateAttributeShape,
     UpdateOfflineAttributeShape,
   ],
   sends: [],
-  emits: [AttributeUpdatedShape, AnnounceShape, AttributesAreShape],
+  emits: [AttributeUpdatedShape, AnnounceShape, AttributesChangedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -5,7 +5,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Calendar, Cib, Constraint, NodeEntry, Operation, ResourceEntry } from '../policy/cib.ts'
 import { type DateExpression, type LocalTime, holdsAt, nextChanges } from '../policy/dates.ts'
-import type { Block, Rule } from '../policy/values.ts'
+import type { NameValueSet, Rule } from '../policy/values.ts'
 
 /**
  * The date rules of a running cluster's CIB. Each `Dated` rule stores its truth as of one time, which is the same on all members, so the
@@ -16,7 +16,7 @@ const file = 'spec/cluster/calendar.mu'
 const { int, min, nested } = partialOps(file)
 
 const LocalTime$ = maker<LocalTime>('utc', 'offset')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const DateRules$ = maker<Constraint>('kind', '_1')
 const All$ = maker<Rule>('kind', 'parts')
 const Any$ = maker<Rule>('kind', 'parts')
@@ -106,7 +106,7 @@ export function evaluatedAt(cib: Cib, time: LocalTime): Cib {
 export function constraintAt(constraint: Constraint, time: LocalTime): Constraint {
   if (constraint.kind === 'Places') {
     const { _1: location } = constraint
-    return Places$({ kind: 'Places', _1: alter(location, { rule: ruleAt(location.rule, time) }) })
+    return RscLocation$({ kind: 'Places', _1: alter(location, { rule: ruleAt(location.rule, time) }) })
   }
   if (constraint.kind === 'DateRules') {
     const { _1: calendar } = constraint
@@ -115,8 +115,8 @@ export function constraintAt(constraint: Constraint, time: LocalTime): Constrain
   return constraint
 }
 
-export function setsAt(sets: List<Block>, time: LocalTime): List<Block> {
-  return new List<Block>(sets.items.map(one => alter(one, { rule: ruleAt(one.rule, time) })))
+export function setsAt(sets: List<NameValueSet>, time: LocalTime): List<NameValueSet> {
+  return new List<NameValueSet>(sets.items.map(one => alter(one, { rule: ruleAt(one.rule, time) })))
 }
 
 export function ruleAt(rule: Rule, time: LocalTime): Rule {

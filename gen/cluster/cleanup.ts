@@ -22,7 +22,7 @@ import { mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
   type Instance,
   type Job,
-  type Own,
+  type NodeHistory,
   adoptingProbeFor,
   jobFor,
   nodeHistoryOf,
@@ -32,7 +32,7 @@ import {
 import { isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { defaultOperationTimeout } from '../cluster/steps.ts'
-import type { Cib, Failures, History } from '../policy/cib.ts'
+import type { Cib, FailCountEntry, History } from '../policy/cib.ts'
 import { taskMonitor } from '../policy/ocf.ts'
 import { unpackConfiguration } from '../policy/scheduler.ts'
 import { unpackHistory } from '../policy/unpack/history.ts'
@@ -121,9 +121,9 @@ export function covers(names: SortedSet<string> | null, name2: string): boolean 
   return has(names ?? setOf<string>([name2]), name2)
 }
 
-export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet<string> | null): Own {
+export function afterCleanup(own: NodeHistory, cleanup: CleanupRequest, names: SortedSet<string> | null): NodeHistory {
   return alter(own, {
-    failures: new List<Failures>(
+    failures: new List<FailCountEntry>(
       own.failures.items.filter(f => !(covers(names, f.name) && selects(cleanup, f.task, f.interval))),
     ),
     histories: new List<History>(
@@ -156,7 +156,7 @@ export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<strin
 }
 
 /** Marks the histories that show these resources as stopped, so that they are probed again. Their failures stay. */
-export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
+export function withStoppedInDoubt(own: NodeHistory, names: SortedSet<string>): NodeHistory {
   return alter(own, {
     histories: new List<History>(
       own.histories.items.map(h => has(names, h.name) && !mayRun(h.outcomes) ? alter(h, { cleanedUp: true }) : h),
@@ -165,7 +165,7 @@ export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
 }
 
 /** The marked histories of a node whose resource is configured, with the same agent. */
-export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
+export function markedAndConfigured(own: NodeHistory, cib: Cib): SortedSet<Instance> {
   const marked = new List<History>(own.histories.items.filter(h => h.cleanedUp))
   if (size(marked) === 0) {
     return emptySet<Instance>()

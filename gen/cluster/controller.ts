@@ -161,39 +161,34 @@ import {
   WatchGrantsShape,
 } from '../cluster/leases.ts'
 import {
-  type AllKnowSatellites,
-  AllKnowSatellitesShape,
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type Answer,
-  AnswerShape,
-  type Ask,
-  AskShape,
-  type AttributesAre,
-  AttributesAreShape,
+  type ApplyRequest,
+  ApplyRequestShape,
+  type AttributesChanged,
+  AttributesChangedShape,
   type CancelRecurring,
   CancelRecurringShape,
   type Carryover,
   CarryoverShape,
-  type CibWord,
   type Clock,
   type ClockRead,
   ClockReadShape,
   ClockShape,
   type Cluster,
+  type ClusterRequest,
   ClusterShape,
+  type CommandSatellite,
+  CommandSatelliteShape,
+  type ControllerMessage,
   type Departing,
   DepartingShape,
-  type Directed,
-  DirectedShape,
   type Drain,
   DrainShape,
   type Execute,
   ExecuteShape,
-  type Expecting,
-  ExpectingShape,
   type FallbackBegun,
   FallbackBegunShape,
   type FencedAlive,
@@ -212,10 +207,8 @@ import {
   InheritedShape,
   type Loaded,
   LoadedShape,
-  type Obey,
-  ObeyShape,
-  type Order,
-  type Place,
+  type MemberStatus,
+  MemberStatusShape,
   type PlanFailed,
   PlanFailedShape,
   type Planned,
@@ -234,19 +227,24 @@ import {
   RemoteFoundShape,
   type RemoteLost,
   RemoteLostShape,
-  type RemoteRan,
-  RemoteRanShape,
-  type RemoteRetires,
-  RemoteRetiresShape,
+  type RemoteResult,
+  RemoteResultShape,
+  type RemoteShutdownRequested,
+  RemoteShutdownRequestedShape,
   type RemotesSeen,
   RemotesSeenShape,
   type RemotesSettled,
   RemotesSettledShape,
   type Replica,
   ReplicaShape,
-  type Report,
-  ReportShape,
+  type RequestAnswered,
+  RequestAnsweredShape,
   type RoleConfirmation,
+  type SatellitesExpected,
+  SatellitesExpectedShape,
+  type SatellitesSupported,
+  SatellitesSupportedShape,
+  type SequenceNumber,
   type Serving,
   ServingShape,
   type ShutdownEscalated,
@@ -255,12 +253,14 @@ import {
   ShutdownLockShape,
   type StateSetAside,
   StateSetAsideShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
   type TicketStopped,
   TicketStoppedShape,
-  type TicketsAre,
-  TicketsAreShape,
+  type TicketsChanged,
+  TicketsChangedShape,
   booleanValue,
   nodesBeingRebooted,
   ringNodesOf,
@@ -284,19 +284,19 @@ import {
   type NodelistShared,
   NodelistSharedShape,
   type Roster,
-  type RosterIs,
-  RosterIsShape,
+  type RosterChanged,
+  RosterChangedShape,
   type ShareNodelist,
   ShareNodelistShape,
 } from '../cluster/nodelist.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Instance,
   InstanceShape,
   type Job,
   JobShape,
-  type Own,
-  OwnShape,
+  type NodeHistory,
+  NodeHistoryShape,
   busy,
   cancelsMonitors,
   emptyHistory,
@@ -373,8 +373,8 @@ import { changesPromotionScores, hostsWithChanges, restartsUnderWay } from '../c
 import { rosterOf } from '../cluster/roster.ts'
 import { cleanupEndsLock, datedAt, expiredAt, expiriesOf } from '../cluster/shutdown-locks.ts'
 import {
-  type Deed,
   type Step,
+  type StepCommand,
   StepShape,
   defaultOperationTimeout,
   fencingIn,
@@ -410,7 +410,14 @@ import {
 } from '../cluster/versions.ts'
 import { type NodesDown, NodesDownShape } from '../groups/view-filter-messages.ts'
 import { $hashes } from '../hashes.ts'
-import { type Cib, type Deletion, DeletionShape, type History, type Outcome, type Ticket } from '../policy/cib.ts'
+import {
+  type Cib,
+  type Deletion,
+  DeletionShape,
+  type History,
+  type OpHistoryEntry,
+  type Ticket,
+} from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import {
   statusPending,
@@ -503,44 +510,50 @@ const file = 'spec/cluster/controller.mu'
 const { $attempt, delay, int, itemAt, max, maxOf, min, replaceAt, round, unmatched, valueAt } = partialOps(file)
 
 /** The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first. */
-export type Released = Rec & { readonly kind: 'Released' }
+export type ReadyToExit = Rec & { readonly kind: 'Released' }
 
-export const ReleasedShape: RecordShape = { kind: 'record', name: 'Released', tag: true, fields: [] }
+export const ReadyToExitShape: RecordShape = {
+  kind: 'record',
+  name: 'Released',
+  source: 'ReadyToExit',
+  tag: true,
+  fields: [],
+}
 
-const enough$ = maker<Named>('kind')
+const startupTimeout$ = maker<Named>('kind')
 const escalation$ = maker<Named>('kind')
 const nextReading$ = maker<Named>('kind')
-const promotionPause$ = maker<Named>('kind')
+const replanPause$ = maker<Named>('kind')
 const ringRenewal$ = maker<Named>('kind')
 const ticketWait$ = maker<Named>('kind')
 const planWait$ = maker<Named>('kind')
 const urgency$ = maker<Named>('kind')
 const planPause$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Place$ = maker<Place>('ring', 'index')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
-const HasQuorum$ = maker<CibWord>('kind', 'now')
+const HasQuorum$ = maker<ControllerMessage>('kind', 'now')
 const Announce$ = maker<Announce>('kind', 'word')
-const Enough$ = maker<CibWord>('kind')
+const StartupTimeout$ = maker<ControllerMessage>('kind')
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const TargetRuns$ = maker<TargetRuns>('kind', 'node')
 const NodelistShared$ = maker<NodelistShared>('kind', 'snapshot', 'from')
-const Ran$ = maker<CibWord>('kind', 'job', 'ending')
-const RebootReported$ = maker<CibWord>('kind', 'ring', 'node')
-const RebootOver$ = maker<CibWord>('kind', 'node')
-const Ticks$ = maker<CibWord>('kind', 'now')
-const Lists$ = maker<CibWord>('kind', 'snapshot')
+const OperationResult$ = maker<ControllerMessage>('kind', 'job', 'ending')
+const RebootReported$ = maker<ControllerMessage>('kind', 'ring', 'node')
+const RebootOver$ = maker<ControllerMessage>('kind', 'node')
+const ClockTick$ = maker<ControllerMessage>('kind', 'now')
+const NodelistReport$ = maker<ControllerMessage>('kind', 'snapshot')
 const Reappeared$ = maker<Reappeared>('kind', 'node')
-const Retire$ = maker<Order>('kind')
+const RequestShutdown$ = maker<ClusterRequest>('kind')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
-const TimeReached$ = maker<CibWord>('kind', 'ring', 'reading')
-const PromotionDue$ = maker<CibWord>('kind')
+const TimeReached$ = maker<ControllerMessage>('kind', 'ring', 'reading')
+const PauseOver$ = maker<ControllerMessage>('kind')
 const RenewRing$ = maker<RenewRing>('kind')
 const WatchGrants$ = maker<WatchGrants>('kind')
-const CanPlan$ = maker<CibWord>('kind', 'ring', 'able')
-const Report$ = maker<Report>(
+const CanPlan$ = maker<ControllerMessage>('kind', 'ring', 'able')
+const MemberStatus$ = maker<MemberStatus>(
   'quorate',
   'fresh',
   'departed',
@@ -553,48 +566,48 @@ const Report$ = maker<Report>(
   'absences',
   'seen',
 )
-const InDoubt$ = maker<CibWord>('kind', 'ring', 'resources')
-const Brings$ = maker<CibWord>('kind', 'ring', 'report')
+const InDoubt$ = maker<ControllerMessage>('kind', 'ring', 'resources')
+const StateReport$ = maker<ControllerMessage>('kind', 'ring', 'report')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
 const NodesDown$ = maker<NodesDown>('kind', 'nodes')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
-const Runs$ = maker<Deed>('kind', 'host', 'job')
-const Passes$ = maker<Deed>('kind')
+const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
+const PseudoAction$ = maker<StepCommand>('kind')
 const Dismiss$ = maker<Directive>('kind')
 const FencedAlive$ = maker<FencedAlive>('kind')
-const Fences$ = maker<Deed>('kind', 'host', 'action')
+const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
 const MarkUnfenced$ = maker<Directive>('kind')
-const StillRunning$ = maker<CibWord>('kind', 'ring', 'fencer')
+const StillRunning$ = maker<ControllerMessage>('kind', 'ring', 'fencer')
 const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
 const ApplyCleanup$ = maker<Directive>('kind', 'cleanup', 'names')
-const Expecting$ = maker<Expecting>('kind', 'satellites', 'unclean', 'acting', 'wait', 'redefined')
+const SatellitesExpected$ = maker<SatellitesExpected>('kind', 'satellites', 'unclean', 'acting', 'wait', 'redefined')
 const GraceRenewed$ = maker<GraceRenewed>('kind', 'satellites')
-const Directed$ = maker<Directed>('kind', 'node', 'directive')
+const CommandSatellite$ = maker<CommandSatellite>('kind', 'node', 'directive')
 const Carryover$ = maker<Carryover>('time', 'locks')
-const CarriedOver$ = maker<CibWord>('kind', 'ring', 'carryover')
+const CarriedOver$ = maker<ControllerMessage>('kind', 'ring', 'carryover')
 const ReadClock$ = maker<ReadClock>('kind')
 const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 const ActivationRefused$ = maker<ActivationRefused>('kind', 'node', 'job', 'refusal')
 const RefusedAction$ = maker<RefusedAction>('node', 'job', 'refusal')
 const ActiveWhileIsolated$ = maker<Refusal>('kind')
-const NeverQuorate$ = maker<CibWord>('kind', 'ring')
+const NeverQuorate$ = maker<ControllerMessage>('kind', 'ring')
 const Slot$ = maker<Slot>('node', 'number')
 const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
-const RolesKnown$ = maker<CibWord>('kind', 'ring', 'report')
+const RolesKnown$ = maker<ControllerMessage>('kind', 'ring', 'report')
 const RolesDropped$ = maker<RolesDropped>('kind', 'resource', 'nodes')
 const ConfirmationDecided$ = maker<ConfirmationDecided>('kind', 'confirmation', 'instances', 'objection', 'origin')
 const TicketHeldBack$ = maker<TicketHeldBack>('kind', 'ticket', 'resource', 'nodes')
-const DeletionsKnown$ = maker<CibWord>('kind', 'ring', 'deletions')
+const DeletionsKnown$ = maker<ControllerMessage>('kind', 'ring', 'deletions')
 const DigestedStep$ = maker<DigestedStep>('command', 'after')
-const PlanDigest$ = maker<CibWord>('kind', 'ring', 'digest')
+const PlanDigest$ = maker<ControllerMessage>('kind', 'ring', 'digest')
 const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
 const Computed$ = maker<PlanOutcome>('kind', 'plan')
 const PlanFailed$ = maker<PlanFailed>('kind', 'error')
 const FallbackBegun$ = maker<FallbackBegun>('kind', 'fenced')
 const AbandonPlan$ = maker<AbandonPlan>('kind')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
-const RosterIs$ = maker<RosterIs>('kind', 'roster')
+const RosterChanged$ = maker<RosterChanged>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
 const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
 const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster', 'place', 'deferred')
@@ -602,10 +615,10 @@ const BeginJob$ = maker<Directive>('kind', 'job', 'action', 'fatal')
 const CancelJob$ = maker<Directive>('kind', 'job')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
 const Departing$ = maker<Departing>('kind', 'vacant')
-const Barrier$ = maker<Order>('kind')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const ForgiveFailures$ = maker<Directive>('kind', 'name')
-const ForgetHistory$ = maker<Directive>('kind', 'name')
+const Barrier$ = maker<ClusterRequest>('kind')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const ResetFailCounts$ = maker<Directive>('kind', 'name')
+const DropHistory$ = maker<Directive>('kind', 'name')
 const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory', 'roles')
 const PlanInput$ = maker<PlanInput>(
   'cluster',
@@ -696,7 +709,7 @@ export interface ControllerState {
   /**
    * This node's resource history. It records results at once, before their delivery, and is the source of the next report.
    */
-  readonly own: Own
+  readonly own: NodeHistory
   /** The probes from `Inherited` whose resources have had no operation yet. */
   readonly inherited: SortedMap<Job, boolean>
   /** The machine has not been reset since some of them were active. */
@@ -706,7 +719,7 @@ export interface ControllerState {
   /**
    * The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see `withoutConsumedFields`).
    */
-  readonly reports: SortedMap<NodeId, Report>
+  readonly reports: SortedMap<NodeId, MemberStatus>
   /** Nodes that this node has fenced, until the result is delivered or included in a report. */
   readonly fenced: SortedSet<NodeId>
   /** The transition has completed this node's shutdown. */
@@ -732,9 +745,9 @@ export interface ControllerState {
   /** For each host, the unblocked steps that wait for a free slot in its `window`. */
   readonly backlog: SortedMap<number, List<number>>
   /** The transition is aborted, or none has been computed yet. */
-  readonly stale: boolean
+  /** aborted */ readonly stale: boolean
   /** Steps that are executed even after an abort: notifications, and the second half of a live migration. */
-  readonly lasting: SortedSet<number>
+  /** unabortableSteps */ readonly lasting: SortedSet<number>
   /** Steps that complete a restart although attributes have aborted the transition (see `cluster/restarts`). */
   readonly restarting: SortedSet<number>
   /** The source and target of each migration step. */
@@ -750,7 +763,7 @@ export interface ControllerState {
   /**
    * The cluster is starting, and computes no transition until all nodes have joined or `StartupTimeout` is delivered.
    */
-  readonly waits: boolean
+  /** awaitingNodes */ readonly waits: boolean
   /** The transition's `priority-fencing-delay` for each host, in seconds. */
   readonly delays: SortedMap<number, number>
   /** The fence devices that this node may not use, according to the transition. */
@@ -768,9 +781,9 @@ export interface ControllerState {
   /** The node id of each host that is a satellite. */
   readonly remotes: SortedMap<number, NodeId>
   /** Transitions are suspended until `Proceed`, because the state of some satellites is not settled. */
-  readonly held: boolean
+  /** awaitingSatellites */ readonly held: boolean
   /** Satellites in their grace period, without which transitions continue. */
-  readonly unheard: SortedSet<NodeId>
+  /** inGracePeriod */ readonly unheard: SortedSet<NodeId>
   /** The members that have been with this node on every ring since it last recorded a newcomer. */
   readonly companions: SortedSet<NodeId>
   /** The sequence number of that ring, until the record is saved. */
@@ -825,7 +838,7 @@ type ControllerReading = Reading<ControllerConfig, ControllerState>
 type ControllerWork = Work<ControllerConfig, ControllerState>
 
 /** The startup timeout. */
-const enough: Named = enough$({ kind: 'enough' })
+const startupTimeout: Named = startupTimeout$({ kind: 'enough' })
 
 /** The shutdown timeout, like Pacemaker's `shutdown-escalation`. */
 const escalation: Named = escalation$({ kind: 'escalation' })
@@ -835,7 +848,7 @@ const escalation: Named = escalation$({ kind: 'escalation' })
  */
 const nextReading: Named = nextReading$({ kind: 'nextReading' })
 
-const promotionPause: Named = promotionPause$({ kind: 'promotionPause' })
+const replanPause: Named = replanPause$({ kind: 'promotionPause' })
 
 const ringRenewal: Named = ringRenewal$({ kind: 'ringRenewal' })
 
@@ -857,7 +870,10 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     phase: 'Waiting',
     seen: emptyMap<NodeId, number>(),
     deletions: emptySet<Deletion>(),
-    replica: Replica$({ place: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }), cluster: config.initial }),
+    replica: Replica$({
+      place: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
+      cluster: config.initial,
+    }),
     asOf: emptyMap<NodeId, number>(),
     ringProtocol: protocolVersion,
     ring: Ring$({ rep: self, seq: 0 }),
@@ -869,7 +885,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     inherited: emptyMap<Job, boolean>(),
     survived: false,
     resetUnproven: false,
-    reports: emptyMap<NodeId, Report>(),
+    reports: emptyMap<NodeId, MemberStatus>(),
     fenced: emptySet<NodeId>(),
     released: false,
     rebooting: emptyMap<NodeId, number>(),
@@ -1139,10 +1155,10 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
     .with('ResetUnproven', () => x => onResetUnproven(x))
-    .with('AllKnowSatellites', () => x => onAllKnowSatellites(x))
+    .with('AllKnowSatellites', () => x => onSatellitesSupported(x))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('enough', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Acting', () => x => onEnough(x))
+      .with('Acting', () => x => onStartupTimeout(x))
       .with('Waiting', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
@@ -1178,11 +1194,11 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Clock', () => (x, { body }) => onClock(x, body as Clock))
     .with('ShareNodelist', () => (x, { body }) => onShareNodelist(x, body as ShareNodelist))
     .with('Obey', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Acting', () => (x, { body }) => onObey(x, body as Obey))
+      .with('Acting', () => (x, { body }) => onApplyRequest(x, body as ApplyRequest))
       .with('Waiting', () => ignoring('requests are applied only while the controller serves'))
       .exhaustive())
-    .with('TicketsAre', () => (x, { body }) => onTicketsAre(x, body as TicketsAre))
-    .with('AttributesAre', () => (x, { body }) => onAttributesAre(x, body as AttributesAre))
+    .with('TicketsAre', () => (x, { body }) => onTicketsChanged(x, body as TicketsChanged))
+    .with('AttributesAre', () => (x, { body }) => onAttributesChanged(x, body as AttributesChanged))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('RemoteFound', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Acting', () => (x, { body }) => onRemoteFound(x, body as RemoteFound))
@@ -1197,23 +1213,23 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .with('Waiting', () => ignoring('satellites are followed only while the controller serves'))
       .exhaustive())
     .with('RemoteRan', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Acting', () => (x, { body }) => onRemoteRan(x, body as RemoteRan))
+      .with('Acting', () => (x, { body }) => onRemoteResult(x, body as RemoteResult))
       .with('Waiting', () => ignoring('satellites are followed only while the controller serves'))
       .exhaustive())
     .with('RemoteRetires', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Acting', () => (x, { body }) => onRemoteRetires(x, body as RemoteRetires))
+      .with('Acting', () => (x, { body }) => onRemoteShutdownRequested(x, body as RemoteShutdownRequested))
       .with('Waiting', () => ignoring('satellites are followed only while the controller serves'))
       .exhaustive())
     .with('Proceed', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Acting', () => (x, { body }) => onProceed(x, body as Proceed))
       .with('Waiting', () => ignoring('satellites are followed only while the controller serves'))
       .exhaustive())
-    .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
+    .with('Ask', () => (x, { body }) => onSubmitRequest(x, body as SubmitRequest))
     .with('escalation', () => x => onEscalation(x))
-    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('Answer', () => (x, { body }) => onRequestAnswered(x, body as RequestAnswered))
     .with('nextReading', () => x => onNextReading(x))
     .with('ClockRead', () => (x, { body }) => onClockRead(x, body as ClockRead))
-    .with('promotionPause', () => x => onPromotionPause(x))
+    .with('promotionPause', () => x => onReplanPause(x))
     .with('ActiveSinceBoot', () => (x, { body }) => onActiveSinceBoot(x, body as ActiveSinceBoot))
     .with('ringRenewal', () => x => onRingRenewal(x))
     .with('PlanDelayed', () => (x, { body }) => onPlanDelayed(x, body as PlanDelayed))
@@ -1300,7 +1316,7 @@ function onResetUnproven(x: ControllerWork): void {
 }
 
 /** spec/cluster/controller/status-exchange.mu */
-function onAllKnowSatellites(x: ControllerWork): void {
+function onSatellitesSupported(x: ControllerWork): void {
   reportWhenSaved(x)
 }
 
@@ -1315,14 +1331,14 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
 }
 
 /** spec/cluster/controller/status-exchange.mu */
-function onEnough(x: ControllerWork): void {
+function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
     326,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:221:18'),
   )) return x.refuse(326)
-  x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
+  x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
 /** spec/cluster/controller/sightings.mu */
@@ -1652,7 +1668,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
   )) return x.refuse(380)
   state.own = x.wrote(381, afterResult(x, state.own, job, ending))
-  x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
+  x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
@@ -1692,15 +1708,15 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 /** Multicasts the time, so that all members expire failures at the same point of the order. */
 function onClock(x: ControllerWork, { now }: Clock): void {
   if (!x.asked(388, sendsTicks(x))) return x.refuse(388) // another member keeps the time
-  x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
+  x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
-  x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
+  x.emit(Announce$({ kind: 'Announce', word: NodelistReport$({ kind: 'Lists', snapshot }) }))
 }
 
 /** spec/cluster/controller/requests.mu */
-function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
+function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest): void {
   const { state } = x
   matched: {
     if (order.kind === 'Retire') {
@@ -1770,7 +1786,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 }
 
 /** spec/cluster/controller/requests.mu */
-function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
+function onTicketsChanged(x: ControllerWork, { tickets }: TicketsChanged): void {
   const { state } = x
   if (x.asked(394, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
@@ -1787,7 +1803,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 }
 
 /** spec/cluster/controller/requests.mu */
-function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
+function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
   if (!x.asked(397, !same(written, state.attributes))) return x.refuse(397) // nothing has changed
   const before2 = state.attributes
@@ -1910,13 +1926,13 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 }
 
 /** spec/cluster/controller/satellites.mu */
-function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
+function onRemoteResult(x: ControllerWork, { node, job, ending }: RemoteResult): void {
   recordResult(x, node, job, ending)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/satellites.mu */
-function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
+function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRequested): void {
   beginShutdown(x, node)
   afterEvent(x)
 }
@@ -1938,9 +1954,10 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 }
 
 /** spec/cluster/controller/shutdown.mu */
-function onAsk(x: ControllerWork, { order }: Ask): void {
+function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
-  if (!x.asked(415, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(415) // the request is not a shutdown
+  // the request is not a shutdown
+  if (!x.asked(415, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(415)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
@@ -1965,7 +1982,7 @@ function onEscalation(x: ControllerWork): void {
  * The `shutdownBarrierId` barrier has been answered, so the node can exit.
  * (spec/cluster/controller/shutdown.mu)
  */
-function onAnswer(x: ControllerWork, { id }: Answer): void {
+function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
   if (!x.asked(417, id === shutdownBarrierId)) return x.refuse(417) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
@@ -1998,7 +2015,7 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
   if (x.asked(421, isExpiryDue(x, reading.utc) || isSetBack)) {
-    x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
+    x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
@@ -2034,10 +2051,10 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 }
 
 /** spec/cluster/controller/replanning.mu */
-function onPromotionPause(x: ControllerWork): void {
+function onReplanPause(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(423, state.phase === 'Acting')) return x.refuse(423) // a new ring gets a transition anyway
-  x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
+  x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
@@ -2147,7 +2164,7 @@ function suspend(x: ControllerWork): void {
   const { config, state } = x
   x.become(0, 'Waiting')
   state.reportAwaitsSave = x.wrote(1, false)
-  state.reports = x.wrote(2, emptyMap<NodeId, Report>())
+  state.reports = x.wrote(2, emptyMap<NodeId, MemberStatus>())
   state.doubts = x.wrote(3, emptySet<string>())
   state.carried = x.wrote(4, emptyMap<NodeId, Carryover>())
   state.neverQuorate = x.wrote(5, emptySet<NodeId>())
@@ -2156,7 +2173,7 @@ function suspend(x: ControllerWork): void {
   if (x.asked(8, !config.carriesRoles)) {
     state.roles = x.wrote(9, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
   }
-  x.cancel(enough)
+  x.cancel(startupTimeout)
 }
 
 /**
@@ -2217,7 +2234,7 @@ function sendStatusReport(x: ControllerWork): void {
       ] as const
     ),
   )
-  const mine = Report$({
+  const mine = MemberStatus$({
     quorate: state.quorate,
     fresh: state.fresh,
     departed: state.released,
@@ -2241,7 +2258,7 @@ function sendStatusReport(x: ControllerWork): void {
   reportRoles(x)
   reportDeletions(x)
   reportIfUnableToPlan(x)
-  x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report: mine }) }))
+  x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
 }
 
 /**
@@ -2406,7 +2423,10 @@ function buildStatus(x: ControllerWork): void {
   })
   state.replica = x.wrote(
     43,
-    Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
+    Replica$({
+      place: SequenceNumber$({ ring: state.ring, index: 0 }),
+      cluster: alter(state.replica.cluster, { cib }),
+    }),
   )
   mergeRoles(x)
   shareDeletions(x)
@@ -2415,7 +2435,7 @@ function buildStatus(x: ControllerWork): void {
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
   if (x.asked(45, state.waits)) {
-    x.arm(enough, config.joining)
+    x.arm(startupTimeout, config.joining)
   } else {
     state.fresh = x.wrote(46, false)
   }
@@ -2481,7 +2501,7 @@ function reportWhenSaved(x: ControllerWork): void {
 }
 
 /** Replaces a host's history in the replica, if the host is online. */
-function setHostHistory(x: ControllerWork, host: number, now: Own): void {
+function setHostHistory(x: ControllerWork, host: number, now: NodeHistory): void {
   const { state } = x
   state.replica = x.wrote(
     59,
@@ -2504,7 +2524,7 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
  * (spec/cluster/controller/results.mu)
  */
-function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
+function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentResult): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
@@ -2530,7 +2550,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, notBackdated(x, job, ending)))
     updateRole(x, from2, job, ending)
     noteDate(x, from2, job, ending)
-    const command = Runs$({ kind: 'Runs', host: h, job })
+    const command = RunOperation$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = !state.followsFallback &&
       mine.items.some(id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:36:76')))
@@ -2583,7 +2603,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
         union(state.lasting, next),
         setOf<number>(
           pairs(keepKeys(state.steps, withPredecessors(state.steps, next))).filter(
-            ([id, s]) => same(s.deed, Passes$({ kind: 'Passes' }))
+            ([id, s]) => same(s.deed, PseudoAction$({ kind: 'Passes' }))
           ).map(([id, s]) => id),
         ),
       ),
@@ -2665,7 +2685,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     x,
     setOf<number>(
       pairs(keepKeys(state.steps, state.index.fences)).filter(
-        ([id, s]) => s.begun && same(s.deed, Fences$({ kind: 'Fences', host: h, action: 'on' }))
+        ([id, s]) => s.begun && same(s.deed, FenceNode$({ kind: 'Fences', host: h, action: 'on' }))
       ).map(([id, s]) => id),
     ),
   )
@@ -2933,7 +2953,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
   state.held = x.wrote(109, true)
-  x.emit(Expecting$({
+  x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
     unclean: setOf<NodeId>(
@@ -2995,7 +3015,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
   if (x.asked(115, has(state.remotes, host))) {
-    x.emit(Directed$({
+    x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:57:54'),
       directive,
@@ -3087,7 +3107,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
-function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
+function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
   if (x.asked(131, keepsTime(x, node))) {
@@ -3183,10 +3203,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { seconds } = replan
       if (x.asked(
         141,
-        self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, promotionPause),
+        self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
-          promotionPause,
+          replanPause,
           delay(
             int(seconds * 1000, 'spec/cluster/controller/replanning.mu:21:31'),
             'spec/cluster/controller/replanning.mu:21:11',
@@ -3206,8 +3226,8 @@ function rearrange(x: ControllerWork, replans: List<Replan>): void {
   state.partial = x.wrote(142, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(143, has(state.armed, promotionPause) && !continues)) {
-    x.cancel(promotionPause)
+  if (x.asked(143, has(state.armed, replanPause) && !continues)) {
+    x.cancel(replanPause)
   }
   arrange(x, replans)
 }
@@ -3361,7 +3381,7 @@ function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): v
 }
 
 /** spec/cluster/controller/roles.mu */
-function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
+function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
   // the result changes no role
@@ -3573,7 +3593,11 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
   if (x.asked(180, isFallback)) {
-    compared = put(compared, -1, DigestedStep$({ command: Passes$({ kind: 'Passes' }), after: emptySet<number>() }))
+    compared = put(
+      compared,
+      -1,
+      DigestedStep$({ command: PseudoAction$({ kind: 'Passes' }), after: emptySet<number>() }),
+    )
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
@@ -3775,7 +3799,7 @@ function afterEvent(x: ControllerWork): void {
   if (x.asked(219, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
-  x.emit(RosterIs$({ kind: 'RosterIs', roster }))
+  x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
 }
 
 /**
@@ -3917,7 +3941,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
       242,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:10').deed,
-        Passes$({ kind: 'Passes' }),
+        PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:55')) !== taskNotify,
     )) {
@@ -4083,7 +4107,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
   if (!x.asked(279, admitted)) return // the gate has refused it
-  arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
+  arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:312:45').action
@@ -4232,7 +4256,7 @@ function fire(x: ControllerWork, id: number): void {
           size(state.inherited) === 0 &&
           size(holdersAmong(x, setOf<NodeId>([self]))) === 0,
       }))
-      x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
+      x.emit(SubmitRequest$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
     }
     {
@@ -4246,7 +4270,7 @@ function fire(x: ControllerWork, id: number): void {
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
-  commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
+  commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
   if (x.asked(304, host === place(x))) {
     state.own = x.wrote(305, withFailuresCleared(state.own, name2))
   }
@@ -4256,7 +4280,7 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
-  commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
+  commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
   if (x.asked(306, host === place(x))) {
     state.own = x.wrote(307, withoutHistory(state.own, name2))
   }
@@ -4269,7 +4293,7 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
-  const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
+  const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
   if (!x.asked(308, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
@@ -4318,7 +4342,7 @@ function settings({ state }: ControllerReading): SortedMap<string, Value> {
 }
 
 /** A node's history after the result of an operation. */
-function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
+function afterResult(x: ControllerReading, before2: NodeHistory, job: Job, ending: AgentResult): NodeHistory {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
@@ -4335,7 +4359,7 @@ function tracksSurvivors({ state }: ControllerReading): boolean {
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
  * because the member may be added later. (spec/cluster/controller/status-exchange.mu)
  */
-function withoutConsumedFields(report: Report, listed: boolean): Report {
+function withoutConsumedFields(report: MemberStatus, listed: boolean): MemberStatus {
   return alter(report, {
     fresh: false,
     panics: false,
@@ -4346,7 +4370,7 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
 }
 
 /** A host's history in the replica. */
-function hostHistory({ state }: ControllerReading, host: number): Own {
+function hostHistory({ state }: ControllerReading, host: number): NodeHistory {
   return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '318:58'))
 }
 
@@ -4454,7 +4478,7 @@ function isExpiryDue(x: ControllerReading, now: number): boolean {
  * Dates a failure no earlier than the cluster's time. If its node's clock is behind, it would otherwise expire before any recovery.
  * (spec/cluster/controller/time.mu)
  */
-function notBackdated({ state }: ControllerReading, job: Job, ending: Ending): Ending {
+function notBackdated({ state }: ControllerReading, job: Job, ending: AgentResult): AgentResult {
   return failed(job, ending) ? alter(ending, { at: Math.max(ending.at, state.replica.cluster.cib.now) }) : ending
 }
 
@@ -4634,7 +4658,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
  * A history with an operation recorded as pending. Half of a migration has a `route`.
  * (spec/cluster/controller/transition.mu)
  */
-function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
+function withPending({ state }: ControllerReading, before2: NodeHistory, job: Job, route: Route | null): NodeHistory {
   if (route !== null) return withMigrationRoute(
     withPendingOperation(before2, job),
     job,
@@ -5122,11 +5146,11 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
     { name: 'since', shape: { kind: 'int' }, durable: false },
-    { name: 'own', shape: OwnShape, durable: false },
+    { name: 'own', shape: NodeHistoryShape, durable: false },
     { name: 'inherited', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } }, durable: false },
     { name: 'survived', shape: { kind: 'bool' }, durable: false },
     { name: 'resetUnproven', shape: { kind: 'bool' }, durable: false },
-    { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
+    { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: MemberStatusShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'bool' }, durable: false },
     { name: 'rebooting', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
@@ -5150,8 +5174,14 @@ const rules: Rules<ControllerConfig, ControllerState> = {
       durable: false,
       phases: ['Acting'],
     },
-    { name: 'stale', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'lasting', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
+    { name: 'stale', source: 'aborted', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    {
+      name: 'lasting',
+      source: 'unabortableSteps',
+      shape: { kind: 'set', of: { kind: 'int' } },
+      durable: false,
+      phases: ['Acting'],
+    },
     { name: 'restarting', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
     {
       name: 'routes',
@@ -5162,7 +5192,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'exposed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'partial', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'onlyNotified', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'waits', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'waits', source: 'awaitingNodes', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     {
       name: 'delays',
       shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } },
@@ -5190,8 +5220,14 @@ const rules: Rules<ControllerConfig, ControllerState> = {
       durable: false,
       phases: ['Acting'],
     },
-    { name: 'held', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
+    { name: 'held', source: 'awaitingSatellites', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    {
+      name: 'unheard',
+      source: 'inGracePeriod',
+      shape: { kind: 'set', of: { kind: 'node' } },
+      durable: false,
+      phases: ['Acting'],
+    },
     { name: 'companions', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unsavedSighting', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
     { name: 'reportAwaitsSave', shape: { kind: 'bool' }, durable: false, phases: ['Waiting'] },
@@ -5248,7 +5284,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Synchronized
     | StateSetAside
     | ResetUnproven
-    | AllKnowSatellites
+    | SatellitesSupported
     | QuorumChanged
     | SaveEnded
     | Announced
@@ -5259,18 +5295,18 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | RebootSettled
     | Clock
     | ShareNodelist
-    | Obey
-    | TicketsAre
-    | AttributesAre
+    | ApplyRequest
+    | TicketsChanged
+    | AttributesChanged
     | Reconfigured
     | RemoteFound
     | RemoteLost
     | RemotesSeen
-    | RemoteRan
-    | RemoteRetires
+    | RemoteResult
+    | RemoteShutdownRequested
     | Proceed
-    | Ask
-    | Answer
+    | SubmitRequest
+    | RequestAnswered
     | ClockRead
     | ActiveSinceBoot
     | PlanDelayed
@@ -5286,10 +5322,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | FencedAlive
     | Drain
     | FencingOrdered
-    | Expecting
+    | SatellitesExpected
     | GraceRenewed
     | RenewRing
-    | Directed
+    | CommandSatellite
     | ReadClock
     | ActivationRefused
     | RolesDropped
@@ -5300,14 +5336,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | FallbackBegun
     | AbandonPlan
     | RemotesSettled
-    | RosterIs
+    | RosterChanged
     | FencingNeeded
     | TicketStopped
     | Planned
     | CancelRecurring
     | ShutdownEscalated
     | Departing
-    | Ask
+    | SubmitRequest
     | FirstCib
     | TargetRuns
     | NodelistShared
@@ -5323,10 +5359,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   phases: ['Waiting', 'Acting'],
   state: rules.state,
   timers: [
-    { kind: 'record', name: 'enough', tag: true, fields: [] },
+    { kind: 'record', name: 'enough', source: 'startupTimeout', tag: true, fields: [] },
     { kind: 'record', name: 'escalation', tag: true, fields: [] },
     { kind: 'record', name: 'nextReading', tag: true, fields: [] },
-    { kind: 'record', name: 'promotionPause', tag: true, fields: [] },
+    { kind: 'record', name: 'promotionPause', source: 'replanPause', tag: true, fields: [] },
     { kind: 'record', name: 'ringRenewal', tag: true, fields: [] },
     { kind: 'record', name: 'ticketWait', tag: true, fields: [] },
     { kind: 'record', name: 'planWait', tag: true, fields: [] },
@@ -5342,7 +5378,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     SynchronizedShape,
     StateSetAsideShape,
     ResetUnprovenShape,
-    AllKnowSatellitesShape,
+    SatellitesSupportedShape,
     QuorumChangedShape,
     SaveEndedShape,
     AnnouncedShape,
@@ -5353,18 +5389,18 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     RebootSettledShape,
     ClockShape,
     ShareNodelistShape,
-    ObeyShape,
-    TicketsAreShape,
-    AttributesAreShape,
+    ApplyRequestShape,
+    TicketsChangedShape,
+    AttributesChangedShape,
     ReconfiguredShape,
     RemoteFoundShape,
     RemoteLostShape,
     RemotesSeenShape,
-    RemoteRanShape,
-    RemoteRetiresShape,
+    RemoteResultShape,
+    RemoteShutdownRequestedShape,
     ProceedShape,
-    AskShape,
-    AnswerShape,
+    SubmitRequestShape,
+    RequestAnsweredShape,
     ClockReadShape,
     ActiveSinceBootShape,
     PlanDelayedShape,
@@ -5383,10 +5419,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     FencedAliveShape,
     DrainShape,
     FencingOrderedShape,
-    ExpectingShape,
+    SatellitesExpectedShape,
     GraceRenewedShape,
     RenewRingShape,
-    DirectedShape,
+    CommandSatelliteShape,
     ReadClockShape,
     ActivationRefusedShape,
     RolesDroppedShape,
@@ -5397,14 +5433,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     FallbackBegunShape,
     AbandonPlanShape,
     RemotesSettledShape,
-    RosterIsShape,
+    RosterChangedShape,
     FencingNeededShape,
     TicketStoppedShape,
     PlannedShape,
     CancelRecurringShape,
     ShutdownEscalatedShape,
     DepartingShape,
-    AskShape,
+    SubmitRequestShape,
     FirstCibShape,
     TargetRunsShape,
     NodelistSharedShape,
@@ -5418,3 +5454,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
+
+// The serialised names, for programs that import them.
+export type Released = ReadyToExit
+export const ReleasedShape = ReadyToExitShape

@@ -39,15 +39,15 @@ import {
   type Constraint,
   type Deletion,
   type Lowering,
+  type OpHistoryEntry,
   type Operation,
-  type Outcome,
   type ResourceEntry,
   deletionsIn,
 } from '../policy/cib.ts'
 import { taskDemote, taskPromote, taskStart, taskStop } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
 import { unknown_ } from '../policy/state.ts'
-import { type Block, type Value, merged } from '../policy/values.ts'
+import { type NameValueSet, type Value, merged } from '../policy/values.ts'
 
 /**
  * What remains of a deleted resource's configuration until it has stopped.
@@ -137,7 +137,7 @@ export function effectiveOperation(cib: Cib, entry: ResourceEntry, task: string)
     interval: 0,
     role: unknown_,
     values: keepKeys(values, setOf<string>(['timeout', 'on-fail'])),
-    blocks: List.of<Block>(),
+    blocks: List.of<NameValueSet>(),
   })
 }
 
@@ -184,7 +184,7 @@ export function failingToStop(cib: Cib): SortedSet<string> {
   return names
 }
 
-export function isFailedStop(entry: Outcome | null): boolean {
+export function isFailedStop(entry: OpHistoryEntry | null): boolean {
   if (entry !== null) {
     if (entry.task === taskStop) {
       return showsFailure(entry)

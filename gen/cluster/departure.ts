@@ -14,7 +14,7 @@ import { runScheduler } from '../cluster/steps.ts'
 import { dependencies, dependents, mayHave } from '../cluster/ticket-loss.ts'
 import { rolesProtocol } from '../cluster/versions.ts'
 import type { Cib, NodeEntry, Ticket } from '../policy/cib.ts'
-import { type Work_, promoted, started } from '../policy/state.ts'
+import { type SchedulerState, promoted, started } from '../policy/state.ts'
 
 /**
  * Describes the resources that remain after a node's clean shutdown, for the ticket member on the same machine. That member can no
@@ -62,7 +62,7 @@ export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>)
   if (size(dependencies(cib)) === 0) {
     return departure
   }
-  const work = $attempt<Work_>(() => $delegated('cluster/steps.runScheduler', runScheduler, cib).work)
+  const work = $attempt<SchedulerState>(() => $delegated('cluster/steps.runScheduler', runScheduler, cib).work)
   for (const t of dependencies(cib).items) {
     const names = dependents(cib, t)
     if (meets(names, unprobed) || mayHave(itemAt(cib.nodes, host, '25:40'), names)) {
@@ -109,7 +109,7 @@ export function withRememberedRoles(
 }
 
 /** If the scheduler has failed, no stop is relied on. */
-export function stopsOnLoss(scheduled: Work_ | null, t: Ticket, names: SortedSet<string>): boolean {
+export function stopsOnLoss(scheduled: SchedulerState | null, t: Ticket, names: SortedSet<string>): boolean {
   if (scheduled !== null) return t.loss !== 'freeze' &&
     !scheduled.resources.items.some(r => has(names, r.name) && (!r.managed || r.blocked))
   return false

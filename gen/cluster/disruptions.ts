@@ -45,14 +45,14 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
   type FencingWanted,
   FencingWantedShape,
-  type Shoot,
-  ShootShape,
-  type Shot,
-  ShotShape,
-  type Survey,
-  SurveyShape,
+  type QueryTopology,
+  QueryTopologyShape,
 } from '../cluster/fencer.ts'
 import { runs } from '../cluster/history-entries.ts'
 import {
@@ -63,19 +63,19 @@ import {
   FallbackBegunShape,
   type FencingOrdered,
   FencingOrderedShape,
-  type Place,
-  PlaceShape,
   type Planned,
   PlannedShape,
+  type SequenceNumber,
+  SequenceNumberShape,
 } from '../cluster/messages.ts'
-import { type Instance, InstanceShape, type Job, type Own, nodeHistoryOf, sorted } from '../cluster/outcomes.ts'
+import { type Instance, InstanceShape, type Job, type NodeHistory, nodeHistoryOf, sorted } from '../cluster/outcomes.ts'
 import { activeIn, isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { withoutFencing } from '../cluster/planner/dead-man.ts'
 import { type PoweredOff, PoweredOffShape } from '../cluster/properties.ts'
 import { runScheduler, stepsIn } from '../cluster/steps.ts'
 import { underDeadman } from '../cluster/ticket-loss.ts'
 import { $hashes } from '../hashes.ts'
-import type { Cib, Failures, History, NodeEntry, Outcome } from '../policy/cib.ts'
+import type { Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry } from '../policy/cib.ts'
 import {
   exitNotRunning,
   exitOk,
@@ -149,7 +149,7 @@ export type Disruption =
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
  */
 export type Review = Rec & {
-  readonly place: Place
+  readonly place: SequenceNumber
   readonly needless: SortedSet<Disruption>
   readonly rightlyFenced: SortedSet<NodeId>
 }
@@ -209,7 +209,7 @@ export const ReviewShape: RecordShape = {
   name: 'Review',
   tag: false,
   fields: [
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', shape: SequenceNumberShape },
     { name: 'needless', shape: { kind: 'set', of: DisruptionShape } },
     { name: 'rightlyFenced', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
@@ -219,7 +219,7 @@ const Instance$ = maker<Instance>('name', 'number')
 const Stops$ = maker<Disruption>('kind', 'node', 'instance')
 const Demotes$ = maker<Disruption>('kind', 'node', 'instance')
 const FencesMember$ = maker<Disruption>('kind', 'node')
-const Outcome$ = maker<Outcome>(
+const OpHistoryEntry$ = maker<OpHistoryEntry>(
   'task',
   'interval',
   'status',
@@ -291,14 +291,14 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-export function hasSucceeded(o: Outcome): boolean {
+export function hasSucceeded(o: OpHistoryEntry): boolean {
   return o.status === statusDone &&
     (o.code === o.expected ||
       o.task === taskMonitor && o.interval === 0 && among<number>(o.code, exitOk, exitNotRunning, exitPromoted))
 }
 
 /** The role that a history shows, or `None` if it ends with a failure. */
-export function recordedRole(entries: List<Outcome>): TrueRole | null {
+export function recordedRole(entries: List<OpHistoryEntry>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
   return !hasSucceeded(o)
@@ -309,8 +309,8 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
 }
 
 /** The operation that would have led to a role. */
-export function entryFor(role: TrueRole): Outcome {
-  return Outcome$({
+export function entryFor(role: TrueRole): OpHistoryEntry {
+  return OpHistoryEntry$({
     task: role === 'Primary' ? taskPromote : role === 'Running' ? taskStart : taskStop,
     interval: 0,
     status: statusDone,
@@ -328,10 +328,10 @@ export function entryFor(role: TrueRole): Outcome {
 /** Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB. */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
-  const failures = new List<Outcome>(history2.outcomes.items.filter(o => o.latest))
+  const failures = new List<OpHistoryEntry>(history2.outcomes.items.filter(o => o.latest))
   if (recordedRole(history2.outcomes) !== truth.role || size(failures) !== 0 && !truth.hasFailed) {
     history2 = alter(history2, {
-      outcomes: append(truth.hasFailed ? failures : List.of<Outcome>(), entryFor(truth.role)),
+      outcomes: append(truth.hasFailed ? failures : List.of<OpHistoryEntry>(), entryFor(truth.role)),
     })
   }
   if (truth.definition === configured && truth.role !== 'Inactive') {
@@ -352,7 +352,7 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
 /** Corrects the histories and fail counts of an online node. */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
-  let own: Own = nodeHistoryOf(node2)
+  let own: NodeHistory = nodeHistoryOf(node2)
   for (const r of cib.resources.items) {
     for (const [instance, known] of pairs(conditions)) {
       matched: {
@@ -372,7 +372,7 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
               class: r.class,
               provider: r.provider,
               type: r.type,
-              outcomes: List.of<Outcome>(),
+              outcomes: List.of<OpHistoryEntry>(),
               changedSinceStart: null,
               cleanedUp: false,
             })
@@ -392,7 +392,7 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
               }
             }
             own = alter(own, {
-              failures: new List<Failures>(
+              failures: new List<FailCountEntry>(
                 own.failures.items.filter(f => known.hasFailed || f.name !== r.name || f.number !== instance.number),
               ),
             })
@@ -419,7 +419,7 @@ export function isDown(node: NodeEntry): boolean {
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
-  place: Place,
+  place: SequenceNumber,
   truth: SortedMap<NodeId, SortedMap<Instance, Condition | null>>,
 ): Review {
   const planned = disruptionsIn(transition, cluster)
@@ -532,9 +532,9 @@ function react(name: string): Reaction<NoNeedlessDisruptionWork> {
     .with('ContactRestored', () => (x, { at }) => onContactRestored(x, at))
     .with('FencingOrdered', () => (x, { body, at }) => onFencingOrdered(x, body as FencingOrdered, at))
     .with('FencingWanted', () => (x, { body, at }) => onFencingWanted(x, body as FencingWanted, at))
-    .with('Survey', () => (x, { body, at }) => onSurvey(x, body as Survey, at))
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
-    .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
+    .with('Survey', () => (x, { body, at }) => onQueryTopology(x, body as QueryTopology, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
+    .with('Shot', () => (x, { body, at }) => onFenceAgentResult(x, body as FenceAgentResult, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -691,7 +691,7 @@ function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }:
 }
 
 /** An attempt begins with this query. */
-function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
+function onQueryTopology(x: NoNeedlessDisruptionWork, { node: target }: QueryTopology, node: NodeId): void {
   const { state } = x
   if (!x.asked(24, !has(state.unfencing, target))) return x.refuse(24) // unfencing disturbs nothing
   const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '283:49').rightlyFenced, target)
@@ -699,7 +699,7 @@ function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: N
   x.assert(26, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
+function onCallFenceAgent(x: NoNeedlessDisruptionWork, { node: target, action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(27, action === 'reboot')) {
     state.calls = x.wrote(
@@ -713,7 +713,11 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
+function onFenceAgentResult(
+  x: NoNeedlessDisruptionWork,
+  { node: target, done: done2 }: FenceAgentResult,
+  node: NodeId,
+): void {
   const { state } = x
   if (!x.asked(29, get(state.calls, node) !== null)) return x.refuse(29) // the call was no reboot
   const targets = get(state.calls, node)
@@ -838,9 +842,9 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
     ContactRestoredShape,
     FencingOrderedShape,
     FencingWantedShape,
-    SurveyShape,
-    ShootShape,
-    ShotShape,
+    QueryTopologyShape,
+    CallFenceAgentShape,
+    FenceAgentResultShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
   sends: [],

@@ -20,7 +20,7 @@ export type Content =
 /**
  * The description of an edit in the history. `at` is in seconds. `undo` is the delta back to the previous XML, and `bytes` is its size.
  */
-export type Remark = Rec & {
+export type EditDescription = Rec & {
   readonly at: number
   readonly summary: string
   readonly undo: string
@@ -39,14 +39,14 @@ export type Edit = Rec & {
   readonly content: Content
   readonly changed: SortedSet<string>
   readonly resolves: boolean
-  readonly remark: Remark
+  readonly remark: EditDescription
   readonly bytes: number
 }
 
 /** The record that the edit with this token produced this epoch. */
 export type Receipt = Rec & { readonly token: string; readonly epoch: number }
 
-export type HistoryEntry = Rec & { readonly epoch: number; readonly origin: NodeId; readonly remark: Remark }
+export type HistoryEntry = Rec & { readonly epoch: number; readonly origin: NodeId; readonly remark: EditDescription }
 
 /**
  * `receipts` holds each node's last edit, so that a repeated request is not applied twice. The log is replicated as part of the
@@ -67,9 +67,10 @@ export const ContentShape: EnumShape = {
   ],
 }
 
-export const RemarkShape: RecordShape = {
+export const EditDescriptionShape: RecordShape = {
   kind: 'record',
   name: 'Remark',
+  source: 'EditDescription',
   tag: false,
   fields: [
     { name: 'at', shape: { kind: 'int' } },
@@ -89,7 +90,7 @@ export const EditShape: RecordShape = {
     { name: 'content', shape: ContentShape },
     { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'resolves', shape: { kind: 'bool' } },
-    { name: 'remark', shape: RemarkShape },
+    { name: 'remark', shape: EditDescriptionShape },
     { name: 'bytes', shape: { kind: 'int' } },
   ],
 }
@@ -108,7 +109,7 @@ export const HistoryEntryShape: RecordShape = {
   fields: [
     { name: 'epoch', shape: { kind: 'int' } },
     { name: 'origin', shape: { kind: 'node' } },
-    { name: 'remark', shape: RemarkShape },
+    { name: 'remark', shape: EditDescriptionShape },
   ],
 }
 
@@ -155,3 +156,7 @@ export function withEditLogged(log: EditLog, origin: NodeId, edit: Edit, epoch: 
     history,
   })
 }
+
+// The serialised names, for programs that import them.
+export type Remark = EditDescription
+export const RemarkShape = EditDescriptionShape

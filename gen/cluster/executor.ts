@@ -40,16 +40,16 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Released, ReleasedShape } from '../cluster/controller.ts'
+import { type ReadyToExit, ReadyToExitShape } from '../cluster/controller.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type CancelRecurring,
   CancelRecurringShape,
   type CompareParameters,
   CompareParametersShape,
   type Drain,
   DrainShape,
-  type Ended,
-  EndedShape,
   type Execute,
   ExecuteShape,
   type FallbackBegun,
@@ -60,13 +60,13 @@ import {
   ParametersComparedShape,
   type Planned,
   PlannedShape,
-  type Run,
-  RunShape,
-  type Settles,
-  SettlesShape,
+  type RunAgent,
+  RunAgentShape,
+  type SettlingRequested,
+  SettlingRequestedShape,
 } from '../cluster/messages.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Instance,
   InstanceShape,
   type Job,
@@ -76,7 +76,7 @@ import {
   failed,
   sameResource,
 } from '../cluster/outcomes.ts'
-import { type Notice, NoticeShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
+import { type RecoveryHint, RecoveryHintShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
 import { $hashes } from '../hashes.ts'
 import { statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } from '../policy/ocf.ts'
 
@@ -95,18 +95,23 @@ const file = 'spec/cluster/executor.mu'
 const { delay, int, valueAt } = partialOps(file)
 
 /** Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from. */
-export type Noticed = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: Notice }
+export type HintSupplied = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: RecoveryHint }
 
 /** For the same reason, a satellite's parent learns which restarts are promised, and orders the settling stops. */
 export type PromisesChanged = Rec & { readonly kind: 'PromisesChanged'; readonly stops: SortedSet<Job> }
 
-export type SettlingOrdered = Rec & { readonly kind: 'SettlingOrdered'; readonly job: Job; readonly notice: Notice }
+export type SettlingOrdered = Rec & {
+  readonly kind: 'SettlingOrdered'
+  readonly job: Job
+  readonly notice: RecoveryHint
+}
 
-export const NoticedShape: RecordShape = {
+export const HintSuppliedShape: RecordShape = {
   kind: 'record',
   name: 'Noticed',
+  source: 'HintSupplied',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: NoticeShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: RecoveryHintShape }],
 }
 
 export const PromisesChangedShape: RecordShape = {
@@ -120,16 +125,16 @@ export const SettlingOrderedShape: RecordShape = {
   kind: 'record',
   name: 'SettlingOrdered',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: NoticeShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: RecoveryHintShape }],
 }
 
 const Instance$ = maker<Instance>('name', 'number')
-const again$ = maker<Again>('kind', 'job')
+const nextRun$ = maker<NextRun>('kind', 'job')
 const CompareParameters$ = maker<CompareParameters>('kind', 'job')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
-const Run$ = maker<Run>('kind', 'job', 'notice')
-const Released$ = maker<Released>('kind')
+const RunAgent$ = maker<RunAgent>('kind', 'job', 'notice')
+const ReadyToExit$ = maker<ReadyToExit>('kind')
 const PromisesChanged$ = maker<PromisesChanged>('kind', 'stops')
 
 export function instanceOfJob(job: Job): Instance {
@@ -172,7 +177,7 @@ export interface ExecutorState {
   /** The active recurring operations, whether running or between runs. */
   readonly recurring: SortedMap<Instance, List<Job>>
   /** The recovery hint for each stop on this node, until the stop ends. */
-  readonly notices: SortedMap<Job, Notice>
+  readonly notices: SortedMap<Job, RecoveryHint>
   /** Stops that announced a local restart to an agent that asked for a settling stop if the restart is abandoned. */
   readonly promised: SortedSet<Job>
   /** The daemon exits once its non-recurring operations have ended. */
@@ -185,8 +190,8 @@ type ExecutorReading = Reading<ExecutorConfig, ExecutorState>
 type ExecutorWork = Work<ExecutorConfig, ExecutorState>
 
 /** The interval of a recurring operation. */
-type Again = Rec & { readonly kind: 'again'; readonly job: Job }
-const again = (job: Job): Again => again$({ kind: 'again', job })
+type NextRun = Rec & { readonly kind: 'again'; readonly job: Job }
+const nextRun = (job: Job): NextRun => nextRun$({ kind: 'again', job })
 
 /** The state before `start`. */
 function fresh(): ExecutorState {
@@ -194,7 +199,7 @@ function fresh(): ExecutorState {
     running: emptyMap<Instance, List<Job>>(),
     queue: emptyMap<Instance, List<Job>>(),
     recurring: emptyMap<Instance, List<Job>>(),
-    notices: emptyMap<Job, Notice>(),
+    notices: emptyMap<Job, RecoveryHint>(),
     promised: emptySet<Job>(),
     draining: false,
     armed: emptySet(),
@@ -220,14 +225,14 @@ function react(name: string): Reaction<ExecutorWork> {
     .with('start', () => () => {})
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
     .with('FallbackBegun', () => x => onFallbackBegun(x))
-    .with('Noticed', () => (x, { body }) => onNoticed(x, body as Noticed))
+    .with('Noticed', () => (x, { body }) => onHintSupplied(x, body as HintSupplied))
     .with('Execute', () => (x, { body }) => onExecute(x, body as Execute))
     .with('ParametersCompared', () => (x, { body }) => onParametersCompared(x, body as ParametersCompared))
     .with('CancelRecurring', () => (x, { body }) => onCancelRecurring(x, body as CancelRecurring))
-    .with('again', () => (x, { body }) => onAgain(x, body as Again))
-    .with('Ended', () => (x, { body }) => onEnded(x, body as Ended))
+    .with('again', () => (x, { body }) => onNextRun(x, body as NextRun))
+    .with('Ended', () => (x, { body }) => onAgentExited(x, body as AgentExited))
     .with('Drain', () => x => onDrain(x))
-    .with('Settles', () => (x, { body }) => onSettles(x, body as Settles))
+    .with('Settles', () => (x, { body }) => onSettlingRequested(x, body as SettlingRequested))
     .with('SettlingOrdered', () => (x, { body }) => onSettlingOrdered(x, body as SettlingOrdered))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -249,10 +254,10 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
 /** No stop may announce the restart that an earlier plan had. */
 function onFallbackBegun(x: ExecutorWork): void {
   const { state } = x
-  state.notices = x.wrote(16, emptyMap<Job, Notice>())
+  state.notices = x.wrote(16, emptyMap<Job, RecoveryHint>())
 }
 
-function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
+function onHintSupplied(x: ExecutorWork, { job, notice }: HintSupplied): void {
   const { state } = x
   state.notices = x.wrote(17, put(state.notices, job, notice))
 }
@@ -279,7 +284,7 @@ function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompar
   x.emit(Finished$({
     kind: 'Finished',
     job,
-    ending: Ending$({ status: statusDone, code: size(before(comparisons, change)), at: 0, reason: '' }),
+    ending: AgentResult$({ status: statusDone, code: size(before(comparisons, change)), at: 0, reason: '' }),
   }))
 }
 
@@ -288,11 +293,11 @@ function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   cancelRecurring(x, new List<Job>(jobsOfInstance(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-function onAgain(x: ExecutorWork, { job }: Again): void {
+function onNextRun(x: ExecutorWork, { job }: NextRun): void {
   run(x, job)
 }
 
-function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
+function onAgentExited(x: ExecutorWork, { job, ending }: AgentExited): void {
   const { state } = x
   if (!x.asked(22, has_(state.running, job))) return x.refuse(22) // the operation is not running
   state.running = x.wrote(23, minus(state.running, job))
@@ -320,7 +325,7 @@ function onDrain(x: ExecutorWork): void {
   release(x)
 }
 
-function onSettles(x: ExecutorWork, { job }: Settles): void {
+function onSettlingRequested(x: ExecutorWork, { job }: SettlingRequested): void {
   const { state } = x
   if (!x.asked(27, announcesRestart(x, job))) return x.refuse(27) // the stop announced no local restart
   promise(x, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
@@ -337,7 +342,7 @@ function onSettlingOrdered(x: ExecutorWork, { job, notice }: SettlingOrdered): v
 function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
   for (const job of jobs.items) {
-    x.cancel(again(job))
+    x.cancel(nextRun(job))
     state.recurring = x.wrote(0, minus(state.recurring, job))
     state.queue = x.wrote(1, minus(state.queue, job))
   }
@@ -349,12 +354,12 @@ function run(x: ExecutorWork, job: Job): void {
     state.queue = x.wrote(3, plus(state.queue, job))
   } else {
     state.running = x.wrote(4, plus(state.running, job))
-    x.emit(Run$({ kind: 'Run', job, notice: get(state.notices, job) }))
+    x.emit(RunAgent$({ kind: 'Run', job, notice: get(state.notices, job) }))
   }
 }
 
 /** Passes a result to the controller, and schedules the next run of a recurring operation. */
-function report(x: ExecutorWork, job: Job, ending: Ending): void {
+function report(x: ExecutorWork, job: Job, ending: AgentResult): void {
   const { state } = x
   if (!x.asked(5, job.task !== taskSettle)) return // the result of a settling stop is not recorded
   // it was cancelled meanwhile, and has found no failure
@@ -363,7 +368,7 @@ function report(x: ExecutorWork, job: Job, ending: Ending): void {
     job.interval === 0 || has_(state.recurring, job) || ending.status === statusDone && failed(job, ending),
   )) return
   if (x.asked(7, has_(state.recurring, job))) {
-    x.arm(again(job), delay(int(job.interval * 1, '120:51'), '120:30'))
+    x.arm(nextRun(job), delay(int(job.interval * 1, '120:51'), '120:30'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
@@ -373,7 +378,7 @@ function release(x: ExecutorWork): void {
   // it stays
   if (!x.asked(8, state.draining && !state.running.values.some(all => all.items.some(j => j.interval === 0)))) return
   state.draining = x.wrote(9, false)
-  x.emit(Released$({ kind: 'Released' }))
+  x.emit(ReadyToExit$({ kind: 'Released' }))
 }
 
 function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
@@ -387,7 +392,7 @@ function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
  */
-function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
+function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: AgentResult): void {
   const { state } = x
   if (x.asked(
     12,
@@ -399,7 +404,7 @@ function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): voi
 }
 
 /** Runs a settling stop, which informs the agent that the announced restart will not happen. */
-function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
+function settle(x: ExecutorWork, stop: Job, notice: RecoveryHint): void {
   const { state } = x
   const job = alter(stop, { task: taskSettle })
   promise(x, without(state.promised, setOf<Job>([stop])))
@@ -466,7 +471,7 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
       shape: { kind: 'map', key: InstanceShape, of: { kind: 'list', of: JobShape } },
       durable: false,
     },
-    { name: 'notices', shape: { kind: 'map', key: JobShape, of: NoticeShape }, durable: false },
+    { name: 'notices', shape: { kind: 'map', key: JobShape, of: RecoveryHintShape }, durable: false },
     { name: 'promised', shape: { kind: 'set', of: JobShape }, durable: false },
     { name: 'draining', shape: { kind: 'bool' }, durable: false },
   ],
@@ -478,15 +483,15 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
   hears: Planned
     | FallbackBegun
-    | Noticed
+    | HintSupplied
     | Execute
     | ParametersCompared
     | CancelRecurring
-    | Ended
+    | AgentExited
     | Drain
-    | Settles
+    | SettlingRequested
     | SettlingOrdered,
-  emits: Run | Finished | Released | PromisesChanged | CompareParameters,
+  emits: RunAgent | Finished | ReadyToExit | PromisesChanged | CompareParameters,
   messages: never,
 }> = {
   kind: 'machine',
@@ -496,22 +501,22 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   config: settings.fields,
   phases: [],
   state: rules.state,
-  timers: [{ kind: 'record', name: 'again', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
+  timers: [{ kind: 'record', name: 'again', source: 'nextRun', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
   hears: [
     PlannedShape,
     FallbackBegunShape,
-    NoticedShape,
+    HintSuppliedShape,
     ExecuteShape,
     ParametersComparedShape,
     CancelRecurringShape,
-    EndedShape,
+    AgentExitedShape,
     DrainShape,
-    SettlesShape,
+    SettlingRequestedShape,
     SettlingOrderedShape,
   ],
   sends: [],
-  emits: [RunShape, FinishedShape, ReleasedShape, PromisesChangedShape, CompareParametersShape],
+  emits: [RunAgentShape, FinishedShape, ReadyToExitShape, PromisesChangedShape, CompareParametersShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),
@@ -519,3 +524,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Noticed = HintSupplied
+export const NoticedShape = HintSuppliedShape

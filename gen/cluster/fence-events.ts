@@ -7,7 +7,7 @@ import { List, type Rec, type SortedSet } from '../../src/core/value.ts'
 
 /** The entries of the fencing history, and the rule for retaining them. */
 
-export type Means = 'ByDevice' | 'ByWatchdog' | 'ByOperator'
+export type FenceMethod = 'ByDevice' | 'ByWatchdog' | 'ByOperator'
 
 /**
  * `number` is higher than that of every event known to the `executor`, so a wrong clock cannot reorder the history. `origin` is the
@@ -19,14 +19,15 @@ export type FenceEvent = Rec & {
   readonly action: string
   readonly executor: NodeId
   readonly origin: NodeId | null
-  readonly means: Means
+  readonly means: FenceMethod
   readonly done: boolean
   readonly at: number
 }
 
-export const MeansShape: EnumShape = {
+export const FenceMethodShape: EnumShape = {
   kind: 'enum',
   name: 'Means',
+  source: 'FenceMethod',
   cases: [{ name: 'ByDevice', fields: [] }, { name: 'ByWatchdog', fields: [] }, { name: 'ByOperator', fields: [] }],
 }
 
@@ -40,7 +41,7 @@ export const FenceEventShape: RecordShape = {
     { name: 'action', shape: { kind: 'text' } },
     { name: 'executor', shape: { kind: 'node' } },
     { name: 'origin', shape: { kind: 'option', of: { kind: 'node' } } },
-    { name: 'means', shape: MeansShape },
+    { name: 'means', shape: FenceMethodShape },
     { name: 'done', shape: { kind: 'bool' } },
     { name: 'at', shape: { kind: 'int' } },
   ],
@@ -69,3 +70,7 @@ export function retained(events: SortedSet<FenceEvent>, most: number): SortedSet
   }
   return toSet(concat(take(new List<FenceEvent>(latest.items.filter(e2 => e2.done)), most), take(failures, most)))
 }
+
+// The serialised names, for programs that import them.
+export type Means = FenceMethod
+export const MeansShape = FenceMethodShape

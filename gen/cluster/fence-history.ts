@@ -34,24 +34,30 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type FenceEvent, FenceEventShape, type Means, retained } from '../cluster/fence-events.ts'
+import { type FenceEvent, FenceEventShape, type FenceMethod, retained } from '../cluster/fence-events.ts'
 import {
   type FencingFailed,
   FencingFailedShape,
   type UnfencingOverruled,
   UnfencingOverruledShape,
 } from '../cluster/fence-scheduler.ts'
-import { type FencingOver, FencingOverShape, type Survey, SurveyShape, selfReset } from '../cluster/fencer.ts'
+import {
+  type FencingOver,
+  FencingOverShape,
+  type QueryTopology,
+  QueryTopologyShape,
+  selfReset,
+} from '../cluster/fencer.ts'
 import {
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
+  type ApplyRequest,
+  ApplyRequestShape,
+  type ControllerMessage,
   type FencingOrdered,
   FencingOrderedShape,
-  type Obey,
-  ObeyShape,
 } from '../cluster/messages.ts'
 import { $hashes } from '../hashes.ts'
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
@@ -115,9 +121,9 @@ export const FenceAnswerShape: RecordShape = {
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'outcome', shape: FenceOutcomeShape }],
 }
 
-const KnowsFencings$ = maker<CibWord>('kind', 'events')
+const FenceHistorySync$ = maker<ControllerMessage>('kind', 'events')
 const Announce$ = maker<Announce>('kind', 'word')
-const FencingEnded$ = maker<CibWord>('kind', 'event')
+const FencingEnded$ = maker<ControllerMessage>('kind', 'event')
 const FenceEvent$ = maker<FenceEvent>('number', 'target', 'action', 'executor', 'origin', 'means', 'done', 'at')
 const DateEvent$ = maker<DateEvent>('kind', 'event')
 const FenceAnswer$ = maker<FenceAnswer>('kind', 'node', 'outcome')
@@ -177,10 +183,10 @@ function react(name: string): Reaction<FenceHistoryWork> {
     .with('UnfencingOverruled', () => (x, { body }) => onUnfencingOverruled(x, body as UnfencingOverruled))
     .with('SyncDone', () => x => onSyncDone(x))
     .with('FencingOrdered', () => (x, { body }) => onFencingOrdered(x, body as FencingOrdered))
-    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
+    .with('Survey', () => (x, { body }) => onQueryTopology(x, body as QueryTopology))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('FencingFailed', () => (x, { body }) => onFencingFailed(x, body as FencingFailed))
-    .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
+    .with('Obey', () => (x, { body }) => onApplyRequest(x, body as ApplyRequest))
     .with('EventDated', () => (x, { body }) => onEventDated(x, body as EventDated))
     .with('Announced', () => onlyFor(
       'word',
@@ -213,7 +219,7 @@ function onUnfencingOverruled(x: FenceHistoryWork, { node }: UnfencingOverruled)
 function onSyncDone(x: FenceHistoryWork): void {
   const { state } = x
   if (x.asked(9, size(state.events) !== 0)) {
-    x.emit(Announce$({ kind: 'Announce', word: KnowsFencings$({ kind: 'KnowsFencings', events: state.events }) }))
+    x.emit(Announce$({ kind: 'Announce', word: FenceHistorySync$({ kind: 'KnowsFencings', events: state.events }) }))
   }
 }
 
@@ -229,7 +235,7 @@ function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: Fencin
   }
 }
 
-function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
+function onQueryTopology(x: FenceHistoryWork, { node }: QueryTopology): void {
   const { state } = x
   state.attempted = x.wrote(
     15,
@@ -255,7 +261,7 @@ function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: Fencing
   state.origins = x.wrote(19, dropKeys(state.origins, setOf<NodeId>([node])))
 }
 
-function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
+function onApplyRequest(x: FenceHistoryWork, { order, from: from2 }: ApplyRequest): void {
   const { self } = x
   // the request is not a fencing confirmation made on this node
   if (!x.asked(20, order.kind === 'ConfirmFenced')) return x.refuse(20)
@@ -301,7 +307,7 @@ function record(
   target: NodeId,
   action: string,
   origin: NodeId | null,
-  means: Means,
+  means: FenceMethod,
   done2: boolean,
 ): void {
   const { self, state } = x
@@ -387,10 +393,10 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
     | UnfencingOverruled
     | SyncDone
     | FencingOrdered
-    | Survey
+    | QueryTopology
     | FencingOver
     | FencingFailed
-    | Obey
+    | ApplyRequest
     | EventDated
     | Announced,
   emits: DateEvent | FenceAnswer | Announce,
@@ -410,10 +416,10 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
     UnfencingOverruledShape,
     SyncDoneShape,
     FencingOrderedShape,
-    SurveyShape,
+    QueryTopologyShape,
     FencingOverShape,
     FencingFailedShape,
-    ObeyShape,
+    ApplyRequestShape,
     EventDatedShape,
     AnnouncedShape,
   ],

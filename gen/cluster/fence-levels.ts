@@ -20,7 +20,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { lineage } from '../cluster/recovery.ts'
-import { type Spot, type Work_, stopped } from '../policy/state.ts'
+import { type LocationScores, type SchedulerState, stopped } from '../policy/state.ts'
 
 /** Fencing topology: which nodes may use each fence device, and which sequences of device calls fence a target. */
 
@@ -125,7 +125,7 @@ const Call$ = maker<Call>('device', 'action', 'required')
 /**
  * The hosts that may use a device. It need not be started, but it must not be disabled, and location constraints must allow the host.
  */
-export function usersOf(work: Work_, name2: string): SortedSet<number> {
+export function usersOf(work: SchedulerState, name2: string): SortedSet<number> {
   const r = first(
     new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '40:59').name === name2)),
   ) ??
@@ -133,7 +133,7 @@ export function usersOf(work: Work_, name2: string): SortedSet<number> {
   if (itemAt(work.resources, r, '41:6').target === stopped) {
     return emptySet<number>()
   }
-  const locations = new List<Spot>(
+  const locations = new List<LocationScores>(
     work.locations.items.filter(
       l => has(
         lineage(work.cib, itemAt(work.resources, r, '45:65').entry),
@@ -150,7 +150,7 @@ export function usersOf(work: Work_, name2: string): SortedSet<number> {
 }
 
 /** The devices that a host may not use. */
-export function barredOn(work: Work_, host: number): SortedSet<string> {
+export function barredOn(work: SchedulerState, host: number): SortedSet<string> {
   return setOf<string>(
     work.cib.resources.items.filter(e => e.class === 'stonith' && !has(usersOf(work, e.name), host)).map(e => e.name),
   )

@@ -76,7 +76,7 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
+  type ControllerMessage,
   type FencingNeeded,
   FencingNeededShape,
   type FencingOrdered,
@@ -206,21 +206,21 @@ const retry$ = maker<Retry>('kind', 'node')
 const callTimeout$ = maker<CallTimeout>('kind', 'call')
 const freshConsent$ = maker<FreshConsent>('kind', 'node')
 const SwitchOnTimedOut$ = maker<SwitchOnTimedOut>('kind', 'call')
-const SwitchOnsInFlight$ = maker<CibWord>('kind', 'ring', 'calls')
+const SwitchOnsInFlight$ = maker<ControllerMessage>('kind', 'ring', 'calls')
 const Announce$ = maker<Announce>('kind', 'word')
 const Proposal$ = maker<Proposal>('call', 'deserted', 'awaited')
-const SwitchOnConsent$ = maker<CibWord>('kind', 'ring', 'call')
+const SwitchOnConsent$ = maker<ControllerMessage>('kind', 'ring', 'call')
 const UnfencingOverruled$ = maker<UnfencingOverruled>('kind', 'node')
-const Fenced$ = maker<CibWord>('kind', 'node', 'done', 'succeeded')
-const UnfencingPassed$ = maker<CibWord>('kind', 'ring', 'node', 'succeeded')
-const Unfenced$ = maker<CibWord>('kind', 'node', 'done')
+const Fenced$ = maker<ControllerMessage>('kind', 'node', 'done', 'succeeded')
+const UnfencingPassed$ = maker<ControllerMessage>('kind', 'ring', 'node', 'succeeded')
+const Unfenced$ = maker<ControllerMessage>('kind', 'node', 'done')
 const FencedBy$ = maker<FencedBy>('kind', 'fencer', 'node', 'succeeded')
 const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
 const SwitchingOn$ = maker<SwitchingOn>('kind', 'nodes')
 const ConsentAsked$ = maker<ConsentAsked>('kind', 'node')
-const SwitchOnProposed$ = maker<CibWord>('kind', 'ring', 'call')
+const SwitchOnProposed$ = maker<ControllerMessage>('kind', 'ring', 'call')
 const SwitchOnDecided$ = maker<SwitchOnDecided>('kind', 'node', 'allowed')
-const SwitchOnEnded$ = maker<CibWord>('kind', 'node')
+const SwitchOnEnded$ = maker<ControllerMessage>('kind', 'node')
 const QuerySwitchingOff$ = maker<QuerySwitchingOff>('kind', 'proposal')
 const FencingWithdrawn$ = maker<FencingWithdrawn>('kind', 'node')
 const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed', 'tried')
@@ -776,7 +776,7 @@ function reportEnd(x: FenceSchedulerWork, node: NodeId): void {
 }
 
 /** spec/cluster/fencer/consent.mu */
-function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): void {
+function receiveConsent(x: FenceSchedulerWork, msg: ControllerMessage, from2: NodeId): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'SwitchOnProposed') {

@@ -148,12 +148,12 @@ export type LeftSwitchedOff = Rec & {
 /**
  * Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `TopologyResult` is the answer.
  */
-export type Survey = Rec & { readonly kind: 'Survey'; readonly node: NodeId }
+export type QueryTopology = Rec & { readonly kind: 'Survey'; readonly node: NodeId }
 
-export type Surveyed = Rec & { readonly kind: 'Surveyed'; readonly node: NodeId; readonly topology: Topology }
+export type TopologyResult = Rec & { readonly kind: 'Surveyed'; readonly node: NodeId; readonly topology: Topology }
 
 /** Asks the runtime to call a fence agent. `FenceAgentResult` is the result. */
-export type Shoot = Rec & {
+export type CallFenceAgent = Rec & {
   readonly kind: 'Shoot'
   readonly device: string
   readonly node: NodeId
@@ -166,7 +166,7 @@ export type Shoot = Rec & {
 /**
  * `inconclusive`: `list` has failed and there is no earlier list, or `on` was not started because the consent to it had lapsed.
  */
-export type Shot = Rec & {
+export type FenceAgentResult = Rec & {
   readonly kind: 'Shot'
   readonly device: string
   readonly node: NodeId
@@ -355,23 +355,26 @@ export const LeftSwitchedOffShape: RecordShape = {
   ],
 }
 
-export const SurveyShape: RecordShape = {
+export const QueryTopologyShape: RecordShape = {
   kind: 'record',
   name: 'Survey',
+  source: 'QueryTopology',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }],
 }
 
-export const SurveyedShape: RecordShape = {
+export const TopologyResultShape: RecordShape = {
   kind: 'record',
   name: 'Surveyed',
+  source: 'TopologyResult',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'topology', shape: TopologyShape }],
 }
 
-export const ShootShape: RecordShape = {
+export const CallFenceAgentShape: RecordShape = {
   kind: 'record',
   name: 'Shoot',
+  source: 'CallFenceAgent',
   tag: true,
   fields: [
     { name: 'device', shape: { kind: 'text' } },
@@ -383,9 +386,10 @@ export const ShootShape: RecordShape = {
   ],
 }
 
-export const ShotShape: RecordShape = {
+export const FenceAgentResultShape: RecordShape = {
   kind: 'record',
   name: 'Shot',
+  source: 'FenceAgentResult',
   tag: true,
   fields: [
     { name: 'device', shape: { kind: 'text' } },
@@ -515,7 +519,7 @@ export const AttemptShape: RecordShape = {
 const Call$ = maker<Call>('device', 'action', 'required')
 const delay$ = maker<Delay>('kind', 'node')
 const LeftSwitchedOff$ = maker<LeftSwitchedOff>('kind', 'node', 'devices')
-const Survey$ = maker<Survey>('kind', 'node')
+const QueryTopology$ = maker<QueryTopology>('kind', 'node')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
 const RebootSettled$ = maker<RebootSettled>('kind', 'node')
 const FencingPostponed$ = maker<FencingPostponed>('kind', 'node')
@@ -535,9 +539,9 @@ const SwitchOnWanted$ = maker<SwitchOnWanted>('kind', 'proposal', 'deserted')
 const NotSwitchingOff$ = maker<NotSwitchingOff>('kind', 'proposal')
 const CallRevoked$ = maker<CallRevoked>('kind', 'node')
 const AwaitReset$ = maker<AwaitReset>('kind', 'node')
-const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
+const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
 const RebootBegan$ = maker<RebootBegan>('kind', 'node')
-const Shoot$ = maker<Shoot>('kind', 'device', 'node', 'name', 'action', 'timeout', 'undelayed')
+const CallFenceAgent$ = maker<CallFenceAgent>('kind', 'device', 'node', 'name', 'action', 'timeout', 'undelayed')
 const SwitchedOffLate$ = maker<SwitchedOffLate>('kind', 'node')
 const SwitchOnFinished$ = maker<SwitchOnFinished>('kind', 'node')
 const Topology$ = maker<Topology>('levels', 'devices')
@@ -549,7 +553,7 @@ export interface FencerConfig {}
 
 export interface FencerState {
   /** The members of the current ring. */
-  readonly heard: SortedSet<NodeId>
+  /** currentMembers */ readonly heard: SortedSet<NodeId>
   /** The open requests, by target. */
   readonly wanted: SortedMap<NodeId, Request>
   /** The attempts in progress, by target. They outlast rings, because fencing a member causes a new ring. */
@@ -631,10 +635,10 @@ function react(name: string): Reaction<FencerWork> {
     .with('FencingWanted', () => (x, { body }) => onFencingWanted(x, body as FencingWanted))
     .with('FencingWithdrawn', () => (x, { body }) => onFencingWithdrawn(x, body as FencingWithdrawn))
     .with('delay', () => (x, { body }) => onDelay(x, body as Delay))
-    .with('Surveyed', () => (x, { body }) => onSurveyed(x, body as Surveyed))
+    .with('Surveyed', () => (x, { body }) => onTopologyResult(x, body as TopologyResult))
     .with('SelfFencing', () => (x, { body }) => onSelfFencing(x, body as SelfFencing))
     .with('ResetOver', () => (x, { body }) => onResetOver(x, body as ResetOver))
-    .with('Shot', () => (x, { body }) => onShot(x, body as Shot))
+    .with('Shot', () => (x, { body }) => onFenceAgentResult(x, body as FenceAgentResult))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -687,7 +691,7 @@ function onSwitchingOn(x: FencerWork, { nodes }: SwitchingOn): void {
   }
   for (const node2 of without(state.postponed, nodes).items) {
     if (x.asked(52, has(state.wanted, node2))) {
-      x.emit(Survey$({ kind: 'Survey', node: node2 }))
+      x.emit(QueryTopology$({ kind: 'Survey', node: node2 }))
     }
   }
   state.postponed = x.wrote(53, intersect(state.postponed, nodes))
@@ -809,10 +813,10 @@ function onFencingWithdrawn(x: FencerWork, { node }: FencingWithdrawn): void {
 }
 
 function onDelay(x: FencerWork, { node }: Delay): void {
-  x.emit(Survey$({ kind: 'Survey', node }))
+  x.emit(QueryTopology$({ kind: 'Survey', node }))
 }
 
-function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
+function onTopologyResult(x: FencerWork, { node, topology }: TopologyResult): void {
   const { state } = x
   // a new ring was installed meanwhile
   if (!x.asked(82, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(82)
@@ -873,7 +877,7 @@ function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
   state.wanted = x.wrote(91, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-function onShot(x: FencerWork, { device, node, done: done2, inconclusive }: Shot): void {
+function onFenceAgentResult(x: FencerWork, { device, node, done: done2, inconclusive }: FenceAgentResult): void {
   const { state } = x
   // no call of this device is in progress
   if (!x.asked(
@@ -1131,7 +1135,7 @@ function begin(x: FencerWork, node: NodeId): void {
   if (x.asked(21, valueAt(state.wanted, node, '216:8').delay > 0)) {
     x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '217:27').delay * 1, '217:27'), '217:7'))
   } else {
-    x.emit(Survey$({ kind: 'Survey', node }))
+    x.emit(QueryTopology$({ kind: 'Survey', node }))
   }
 }
 
@@ -1185,7 +1189,7 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
     }
     if (c !== null) {
       if (x.asked(27, isBarred(x, node, c))) {
-        x.emit(Shot$({ kind: 'Shot', device: c.device, node, done: false, inconclusive: false }))
+        x.emit(FenceAgentResult$({ kind: 'Shot', device: c.device, node, done: false, inconclusive: false }))
         break matched
       }
     }
@@ -1223,7 +1227,7 @@ function callAgent(x: FencerWork, node: NodeId): void {
   if (x.asked(30, valueAt(state.attempts, node, '299:8').held)) {
     x.emit(RebootBegan$({ kind: 'RebootBegan', node }))
   }
-  x.emit(Shoot$({
+  x.emit(CallFenceAgent$({
     kind: 'Shoot',
     device: c.device,
     node,
@@ -1523,7 +1527,7 @@ const sites: readonly Site[] = [
 
 const rules: Rules<FencerConfig, FencerState> = {
   state: [
-    { name: 'heard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'heard', source: 'currentMembers', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'wanted', shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape }, durable: false },
     { name: 'attempts', shape: { kind: 'map', key: { kind: 'node' }, of: AttemptShape }, durable: false },
     {
@@ -1554,19 +1558,19 @@ export const Fencer: Machine<FencerConfig, FencerState, {
     | Reappeared
     | FencingWanted
     | FencingWithdrawn
-    | Surveyed
+    | TopologyResult
     | SelfFencing
     | ResetOver
-    | Shot,
+    | FenceAgentResult,
   emits: SwitchOnWanted
     | NotSwitchingOff
     | CallRevoked
     | RebootSettled
-    | Survey
+    | QueryTopology
     | AwaitReset
-    | Shot
+    | FenceAgentResult
     | RebootBegan
-    | Shoot
+    | CallFenceAgent
     | SwitchedOffLate
     | LeftSwitchedOff
     | FencingOver
@@ -1594,10 +1598,10 @@ export const Fencer: Machine<FencerConfig, FencerState, {
     ReappearedShape,
     FencingWantedShape,
     FencingWithdrawnShape,
-    SurveyedShape,
+    TopologyResultShape,
     SelfFencingShape,
     ResetOverShape,
-    ShotShape,
+    FenceAgentResultShape,
   ],
   sends: [],
   emits: [
@@ -1605,11 +1609,11 @@ export const Fencer: Machine<FencerConfig, FencerState, {
     NotSwitchingOffShape,
     CallRevokedShape,
     RebootSettledShape,
-    SurveyShape,
+    QueryTopologyShape,
     AwaitResetShape,
-    ShotShape,
+    FenceAgentResultShape,
     RebootBeganShape,
-    ShootShape,
+    CallFenceAgentShape,
     SwitchedOffLateShape,
     LeftSwitchedOffShape,
     FencingOverShape,
@@ -1623,3 +1627,13 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Survey = QueryTopology
+export const SurveyShape = QueryTopologyShape
+export type Surveyed = TopologyResult
+export const SurveyedShape = TopologyResultShape
+export type Shoot = CallFenceAgent
+export const ShootShape = CallFenceAgentShape
+export type Shot = FenceAgentResult
+export const ShotShape = FenceAgentResultShape

@@ -57,7 +57,7 @@ import {
 import { isOnline } from '../cluster/peers.ts'
 import { mustProbeFirst } from '../cluster/rejoining.ts'
 import { dependents } from '../cluster/ticket-loss.ts'
-import type { History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
+import type { History, NodeEntry, OpHistoryEntry, Ticket } from '../policy/cib.ts'
 import type { Opposites } from '../policy/constraints/unowned.ts'
 import {
   exitInvalidParameter,
@@ -442,7 +442,7 @@ export function historyAt(view: GateView, job: Job, slot: Slot): History {
   )
 }
 
-export function entriesAt(view: GateView, job: Job, slot: Slot): List<Outcome> {
+export function entriesAt(view: GateView, job: Job, slot: Slot): List<OpHistoryEntry> {
   return historyAt(view, job, slot).outcomes
 }
 
@@ -479,7 +479,7 @@ export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits
 /**
  * The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
  */
-export function highestRoleAfter(o: Outcome, ignored: boolean, wasDemoted: boolean): number {
+export function highestRoleAfter(o: OpHistoryEntry, ignored: boolean, wasDemoted: boolean): number {
   const seen = Math.max(stopped, roleShownBy(o.code))
   if (isMonitorEntry(o) && o.status === statusDone && !ignored) {
     return seen

@@ -2,7 +2,7 @@
 
 import { among, given, last, size } from '../../src/core/ops.ts'
 import { List, setOf } from '../../src/core/value.ts'
-import type { Outcome } from '../policy/cib.ts'
+import type { OpHistoryEntry } from '../policy/cib.ts'
 import {
   effectiveExitCode,
   exitNotInstalled,
@@ -37,7 +37,7 @@ export function isFailure(task: string, interval: number, expected: number, stat
 }
 
 /** Whether an entry shows a failure, as `failed` does for a result. */
-export function showsFailure(o: Outcome): boolean {
+export function showsFailure(o: OpHistoryEntry): boolean {
   return !among<number>(o.status, statusUnknown, statusPending, statusCancelled) &&
     isFailure(o.task, o.interval, o.expected, o.status, o.code)
 }
@@ -47,29 +47,29 @@ export function isAction(task: string): boolean {
   return !among<string>(task, taskNotify, taskReloadAgent, taskCompare, taskAsyncmon, taskExpect)
 }
 
-export function isActionEntry(o: Outcome): boolean {
+export function isActionEntry(o: OpHistoryEntry): boolean {
   return o.interval === 0 && !o.latest && isAction(o.task)
 }
 
-export function isMonitorEntry(o: Outcome): boolean {
+export function isMonitorEntry(o: OpHistoryEntry): boolean {
   return o.interval > 0 && !o.latest
 }
 
-export function lastAction(entries: List<Outcome>): Outcome | null {
-  return last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && o.status !== statusPending)))
+export function lastAction(entries: List<OpHistoryEntry>): OpHistoryEntry | null {
+  return last(new List<OpHistoryEntry>(entries.items.filter(o => isActionEntry(o) && o.status !== statusPending)))
 }
 
 /** Whether a recurring monitor has found the resource running, as after a start by hand. */
-export function isSeenRunning(entries: List<Outcome>): boolean {
+export function isSeenRunning(entries: List<OpHistoryEntry>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === statusDone && showsHealthy(o.code))
 }
 
 /** Whether the resource is running. A pending or failed stop counts as running, and a pending start does not. */
-export function runs(entries: List<Outcome>): boolean {
+export function runs(entries: List<OpHistoryEntry>): boolean {
   return isSeenRunning(entries) ||
     given(
       last(
-        new List<Outcome>(
+        new List<OpHistoryEntry>(
           entries.items.filter(o => isActionEntry(o) && (o.status !== statusPending || o.task !== taskMonitor)),
         ),
       ),
@@ -83,10 +83,10 @@ export function runs(entries: List<Outcome>): boolean {
 }
 
 /** Whether the resource is running, or a failed or pending action may have left it running. */
-export function mayRun(entries: List<Outcome>): boolean {
+export function mayRun(entries: List<OpHistoryEntry>): boolean {
   return isSeenRunning(entries) ||
     given(
-      last(new List<Outcome>(entries.items.filter(o => isActionEntry(o)))),
+      last(new List<OpHistoryEntry>(entries.items.filter(o => isActionEntry(o)))),
       it =>
         it === null
           ? size(entries) !== 0
@@ -98,7 +98,7 @@ export function mayRun(entries: List<Outcome>): boolean {
 }
 
 /** Whether the last action is a failed demotion. */
-export function mayStillBePromoted(entries: List<Outcome>): boolean {
+export function mayStillBePromoted(entries: List<OpHistoryEntry>): boolean {
   const o = lastAction(entries)
   if (o !== null) return o.task === taskDemote && showsFailure(o)
   return false

@@ -31,10 +31,10 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Roster } from '../cluster/nodelist.ts'
-import type { Seating } from '../cluster/roster.ts'
-import type { Failures, NodeEntry, Promotion } from '../policy/cib.ts'
+import type { NodeMapping } from '../cluster/roster.ts'
+import type { FailCountEntry, NodeEntry, Promotion } from '../policy/cib.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
-import { type Block, type Rule, type Value, ValueShape } from '../policy/values.ts'
+import { type NameValueSet, type Rule, type Value, ValueShape } from '../policy/values.ts'
 
 /**
  * Which machine is which node. The ring knows a machine by its node id, whereas constraints, agents and fence devices know it by the
@@ -142,9 +142,9 @@ export const RejectionShape: EnumShape = {
 const NameInUse$ = maker<Rejection>('kind', 'node')
 const IdInUse$ = maker<Rejection>('kind', 'name')
 const OutdatedFile$ = maker<Rejection>('kind', 'name')
-const Seating$ = maker<Seating>('nodes', 'hosts')
+const NodeMapping$ = maker<NodeMapping>('nodes', 'hosts')
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const NodeEntry$ = maker<NodeEntry>('name', 'permanent', 'transient', 'failures', 'promotions', 'health', 'peer')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
@@ -248,7 +248,7 @@ export function allWitnessed(namings: SortedMap<NodeId, Naming>): SortedMap<Node
 export function agreedNames(
   witnessed: SortedMap<NodeId, NodeName>,
   files: List<NodelistFile>,
-  cib: Seating,
+  cib: NodeMapping,
 ): SortedMap<NodeId, NodeName> {
   const newest = new List<SortedMap<NodeId, NodeName>>(
     files.items.filter(f => !files.items.some(other => other.version > f.version)).map(f => f.names),
@@ -270,7 +270,7 @@ export function agreedNames(
 }
 
 /** The ids to which a nodelist gives another name than the CIB. */
-export function misnamed(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedSet<NodeId> {
+export function misnamed(cib: NodeMapping, names: SortedMap<NodeId, NodeName>): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(keepKeys(names, keysOf(cib.hosts))).filter(
       ([n, one]) => !one.unnamed && keyOf(itemAt(cib.nodes, valueAt(cib.hosts, n, '110:87'), '110:77')) !== one.key
@@ -279,7 +279,7 @@ export function misnamed(cib: Seating, names: SortedMap<NodeId, NodeName>): Sort
 }
 
 /** The nodes whose entry a correction would rename, although it belongs to their id alone. */
-export function renamable(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, string> {
+export function renamable(cib: NodeMapping, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, string> {
   const differing = mapOf<NodeId, string>(
     pairs(keepKeys(names, keysOf(cib.hosts))).filter(
       ([n, one]) => !one.unnamed && itemAt(cib.nodes, valueAt(cib.hosts, n, '117:41'), '117:31').name !== one.name
@@ -316,7 +316,7 @@ export function keptIn(file2: NodelistFile): SortedMap<NodeId, string> {
 
 /** The nodes that a reload would rename although they may run resources. Such a reload is refused. */
 export function renamedWhileActive(
-  cib: Seating,
+  cib: NodeMapping,
   roster: Roster,
   before2: SortedMap<NodeId, NodeName>,
   after: SortedMap<NodeId, NodeName>,
@@ -357,7 +357,7 @@ export function writtenName(entry: NodeEntry): string {
 /**
  * The entry of each id. Attributes belong to a machine, so an entry goes to the id that has its name. Failing that, it stays with its id.
  */
-export function entriesByNode(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, number> {
+export function entriesByNode(cib: NodeMapping, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, number> {
   const byKey = mapOf<string, number>(
     indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '146:23')), h] as const),
   )
@@ -382,7 +382,11 @@ export function entriesByNode(cib: Seating, names: SortedMap<NodeId, NodeName>):
  * The CIB's nodes, with one entry for each id and the right name in each. An entry that belongs to no id is dropped, since it could
  * be neither reached nor fenced. The `required` nodes are added if they are missing.
  */
-export function reconciled(cib: Seating, names: SortedMap<NodeId, NodeName>, required: SortedSet<NodeId>): Seating {
+export function reconciled(
+  cib: NodeMapping,
+  names: SortedMap<NodeId, NodeName>,
+  required: SortedSet<NodeId>,
+): NodeMapping {
   const places = entriesByNode(cib, names)
   let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '164:22'))
   for (const [n, one] of pairs(keepKeys(names, union(union(keysOf(places), keysOf(cib.hosts)), required)))) {
@@ -397,7 +401,7 @@ export function reconciled(cib: Seating, names: SortedMap<NodeId, NodeName>, req
     return cib
   }
   const order = new List<NodeId>(sortBy(pairs(entries), ([n2, entry]) => [keyOf(entry)]).map(([n2, entry]) => n2))
-  return Seating$({
+  return NodeMapping$({
     nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '176:30'))),
     hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '176:67'), h3] as const)),
   })
@@ -435,12 +439,14 @@ export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEnt
       builtIns = merge(builtIns, mapOf<string, Value>([['#cluster-name', name2], ['#site-name', name2]]))
     } else {}
   }
-  const permanent = List.of<Block>(Block$({ rule: Known$({ kind: 'Known', holds: true }), values: builtIns }))
+  const permanent = List.of<NameValueSet>(
+    NameValueSet$({ rule: Known$({ kind: 'Known', holds: true }), values: builtIns }),
+  )
   return NodeEntry$({
     name: '',
     permanent,
-    transient: List.of<Block>(),
-    failures: List.of<Failures>(),
+    transient: List.of<NameValueSet>(),
+    failures: List.of<FailCountEntry>(),
     promotions: List.of<Promotion>(),
     health: List.of<Value>(),
     peer: null,

@@ -40,26 +40,26 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type Ask,
-  AskShape,
-  type CibWord,
+  type ApplyRequest,
+  ApplyRequestShape,
+  type ClusterRequest,
+  type ControllerMessage,
   type Grant,
   GrantShape,
   type MessageQueued,
   MessageQueuedShape,
-  type Obey,
-  ObeyShape,
-  type Order,
-  type Place,
-  PlaceShape,
   type ProtocolAgreed,
   ProtocolAgreedShape,
+  type SequenceNumber,
+  SequenceNumberShape,
   type StateSetAside,
   StateSetAsideShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
-  type TicketsAre,
-  TicketsAreShape,
+  type TicketsChanged,
+  TicketsChangedShape,
   precedes,
 } from '../cluster/messages.ts'
 import {
@@ -122,29 +122,29 @@ export const GrantInDoubtShape: RecordShape = { kind: 'record', name: 'GrantInDo
 const expires$ = maker<Expires>('kind', 'ticket')
 const memberSilence$ = maker<MemberSilence>('kind', 'ticket')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Place$ = maker<Place>('ring', 'index')
-const TicketUnmanaged$ = maker<CibWord>('kind', 'ticket')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index')
+const TicketUnmanaged$ = maker<ControllerMessage>('kind', 'ticket')
 const Announce$ = maker<Announce>('kind', 'word')
-const MemberCall$ = maker<CibWord>('kind', 'ring', 'id', 'host', 'request')
-const MemberReply$ = maker<CibWord>('kind', 'ring', 'id', 'caller', 'answer')
+const MemberCall$ = maker<ControllerMessage>('kind', 'ring', 'id', 'host', 'request')
+const MemberReply$ = maker<ControllerMessage>('kind', 'ring', 'id', 'caller', 'answer')
 const GrantInDoubt$ = maker<GrantInDoubt>('kind')
 const LookAhead$ = maker<LookAhead>('kind')
-const Holds$ = maker<CibWord>('kind', 'ring', 'grants', 'revoked')
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
-const Obey$ = maker<Obey>('kind', 'order', 'from')
-const TicketMembers$ = maker<CibWord>('kind', 'ring', 'hosted', 'managed')
+const TicketReport$ = maker<ControllerMessage>('kind', 'ring', 'grants', 'revoked')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
+const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
+const TicketMembers$ = maker<ControllerMessage>('kind', 'ring', 'hosted', 'managed')
 const MemberCalled$ = maker<MemberCalled>('kind', 'id', 'caller', 'request')
 const MemberAnswered$ = maker<MemberAnswered>('kind', 'id', 'answer')
-const TicketsAre$ = maker<TicketsAre>('kind', 'tickets')
+const TicketsChanged$ = maker<TicketsChanged>('kind', 'tickets')
 const Grant$ = maker<Grant>('place', 'standby', 'leased')
 const LeaseExpired$ = maker<LeaseExpired>('kind', 'ticket')
-const Expired$ = maker<CibWord>('kind', 'ring', 'ticket', 'place')
+const Expired$ = maker<ControllerMessage>('kind', 'ring', 'ticket', 'place')
 
 export interface LeasesConfig {}
 
 export interface LeasesState {
   /** For each ticket, the sequence number of its last stored revocation. */
-  readonly revoked: SortedMap<string, Place>
+  readonly revoked: SortedMap<string, SequenceNumber>
   /** The tickets that a member of this site has managed. */
   readonly managedTickets: SortedSet<string>
   /**
@@ -154,9 +154,9 @@ export interface LeasesState {
   /** The valid grants, which are the same on all members of the ring. */
   readonly grants: SortedMap<string, Grant>
   /** The latest revocation or expiry of each ticket, likewise. */
-  readonly revocations: SortedMap<string, Place>
+  readonly revocations: SortedMap<string, SequenceNumber>
   /** The current ring, and the number of grants made on it. */
-  readonly position: Place
+  readonly position: SequenceNumber
   /** How long the messages that are being delivered have waited in this node's queue. */
   readonly lag: number
   /** The tickets of the members on this machine. */
@@ -181,12 +181,12 @@ const memberSilence = (ticket: string): MemberSilence => memberSilence$({ kind: 
 /** The state before `start`. */
 function fresh({ self }: LeasesGiven): LeasesState {
   return {
-    revoked: emptyMap<string, Place>(),
+    revoked: emptyMap<string, SequenceNumber>(),
     managedTickets: emptySet<string>(),
     held: emptyMap<string, Grant>(),
     grants: emptyMap<string, Grant>(),
-    revocations: emptyMap<string, Place>(),
-    position: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
+    revocations: emptyMap<string, SequenceNumber>(),
+    position: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
     lag: 0,
     hostedTickets: emptySet<string>(),
     memberHosts: emptyMap<NodeId, SortedSet<string>>(),
@@ -229,12 +229,12 @@ function react(name: string): Reaction<LeasesWork> {
     .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
     .with('Synchronized', () => x => onSynchronized(x))
     .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
-    .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
+    .with('Ask', () => (x, { body }) => onSubmitRequest(x, body as SubmitRequest))
     .with('Obey', () => onlyFor(
       'order',
       ['LeaseTicket', 'SetTicket', 'SetTicketStandby'],
       'the request does not concern a ticket',
-      (x, { body }) => onObey(x, body as Obey),
+      (x, { body }) => onApplyRequest(x, body as ApplyRequest),
     ))
     .with('expires', () => (x, { body }) => onExpires(x, body as Expires))
     .otherwise(() => ignoring('not handled here'))
@@ -298,7 +298,7 @@ function onAnswerCall(x: LeasesWork, { id, caller, answer }: AnswerCall): void {
 
 function onRegular(x: LeasesWork, { ring }: Regular): void {
   const { state } = x
-  state.position = x.wrote(27, Place$({ ring, index: 0 }))
+  state.position = x.wrote(27, SequenceNumber$({ ring, index: 0 }))
   state.memberHosts = x.wrote(28, emptyMap<NodeId, SortedSet<string>>())
 }
 
@@ -335,7 +335,7 @@ function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
 function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
   const { state } = x
   if (!x.asked(35, !established)) return x.refuse(35) // the state belongs to this cluster
-  state.revoked = x.wrote(36, emptyMap<string, Place>())
+  state.revoked = x.wrote(36, emptyMap<string, SequenceNumber>())
   state.managedTickets = x.wrote(37, state.hostedTickets)
 }
 
@@ -343,12 +343,12 @@ function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
   state.grants = x.wrote(38, emptyMap<string, Grant>())
-  state.revocations = x.wrote(39, emptyMap<string, Place>())
+  state.revocations = x.wrote(39, emptyMap<string, SequenceNumber>())
   publish(x)
   if (x.asked(40, size(state.held) !== 0 || size(state.revoked) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
-      word: Holds$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
+      word: TicketReport$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
     }))
   }
 }
@@ -366,7 +366,7 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
     if (msg.kind === 'Expired') {
       const { ring: ring2, ticket, place } = msg
       if (x.asked(42, same(ring2, state.position.ring))) {
-        mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, place]]))
+        mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, SequenceNumber>([[ticket, place]]))
         break matched
       }
     }
@@ -377,7 +377,7 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
   }
 }
 
-function onAsk(x: LeasesWork, { order }: Ask): void {
+function onSubmitRequest(x: LeasesWork, { order }: SubmitRequest): void {
   if (!x.asked(43, order.kind === 'LeaseTicket')) return x.refuse(43) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
@@ -385,7 +385,7 @@ function onAsk(x: LeasesWork, { order }: Ask): void {
   } else {}
 }
 
-function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
+function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): void {
   const { self, state } = x
   matched: {
     if (order.kind === 'LeaseTicket') {
@@ -411,7 +411,7 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
     if (order.kind === 'SetTicketStandby') {
       const { ticket: ticket3, on } = order
       if (x.asked(47, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '124:67').leased)) {
-        x.emit(Obey$({
+        x.emit(ApplyRequest$({
           kind: 'Obey',
           order: SetTicket$({ kind: 'SetTicket', ticket: ticket3, granted: true, standby: on }),
           from: from2,
@@ -447,7 +447,7 @@ function reportMembers(x: LeasesWork): void {
 }
 
 /** spec/cluster/ticket-members.mu */
-function receiveOfMembers(x: LeasesWork, msg: CibWord, from2: NodeId): void {
+function receiveOfMembers(x: LeasesWork, msg: ControllerMessage, from2: NodeId): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'TicketMembers') {
@@ -497,7 +497,7 @@ function receiveOfMembers(x: LeasesWork, msg: CibWord, from2: NodeId): void {
 function mergeOfLeases(
   x: LeasesWork,
   theirs: SortedMap<string, Grant>,
-  theirRevocations: SortedMap<string, Place>,
+  theirRevocations: SortedMap<string, SequenceNumber>,
 ): void {
   const { state } = x
   state.revocations = x.wrote(
@@ -539,14 +539,14 @@ function mergeOfLeases(
 
 function publish(x: LeasesWork): void {
   const { state } = x
-  x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
+  x.emit(TicketsChanged$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
   state.position = x.wrote(13, alter(state.position, { index: int(state.position.index + 1, '133:23') }))
   state.held = x.wrote(14, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
-  mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
+  mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, SequenceNumber>())
 }
 
 function revoke(x: LeasesWork, ticket: string): void {
@@ -559,7 +559,7 @@ function revoke(x: LeasesWork, ticket: string): void {
   )) {
     state.revoked = x.wrote(16, put(state.revoked, ticket, state.position))
   }
-  mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
+  mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, SequenceNumber>([[ticket, state.position]]))
 }
 
 function expire(x: LeasesWork, ticket: string): void {
@@ -651,12 +651,12 @@ const sites: readonly Site[] = [
 
 const rules: Rules<LeasesConfig, LeasesState> = {
   state: [
-    { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: true },
+    { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: SequenceNumberShape }, durable: true },
     { name: 'managedTickets', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
     { name: 'held', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
     { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
-    { name: 'revocations', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: false },
-    { name: 'position', shape: PlaceShape, durable: false },
+    { name: 'revocations', shape: { kind: 'map', key: { kind: 'text' }, of: SequenceNumberShape }, durable: false },
+    { name: 'position', shape: SequenceNumberShape, durable: false },
     { name: 'lag', shape: { kind: 'duration' }, durable: false },
     { name: 'hostedTickets', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     {
@@ -684,9 +684,16 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
     | StateSetAside
     | Synchronized
     | Announced
-    | Ask
-    | Obey,
-  emits: Announce | MemberCalled | MemberAnswered | TicketsAre | LeaseExpired | GrantInDoubt | LookAhead | Obey,
+    | SubmitRequest
+    | ApplyRequest,
+  emits: Announce
+    | MemberCalled
+    | MemberAnswered
+    | TicketsChanged
+    | LeaseExpired
+    | GrantInDoubt
+    | LookAhead
+    | ApplyRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -714,19 +721,19 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
     StateSetAsideShape,
     SynchronizedShape,
     AnnouncedShape,
-    AskShape,
-    ObeyShape,
+    SubmitRequestShape,
+    ApplyRequestShape,
   ],
   sends: [],
   emits: [
     AnnounceShape,
     MemberCalledShape,
     MemberAnsweredShape,
-    TicketsAreShape,
+    TicketsChangedShape,
     LeaseExpiredShape,
     GrantInDoubtShape,
     LookAheadShape,
-    ObeyShape,
+    ApplyRequestShape,
   ],
   sites,
   rules,

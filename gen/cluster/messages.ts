@@ -22,21 +22,35 @@ import { type Request, RequestShape, type SwitchOn, SwitchOnShape } from '../clu
 import { type RoleReport, RoleReportShape } from '../cluster/gate/role-reports.ts'
 import { type Naming, NamingShape } from '../cluster/identity.ts'
 import { type Snapshot, SnapshotShape } from '../cluster/nodelist.ts'
-import { type Ending, EndingShape, type Job, JobShape, type Own, OwnShape } from '../cluster/outcomes.ts'
+import {
+  type AgentResult,
+  AgentResultShape,
+  type Job,
+  JobShape,
+  type NodeHistory,
+  NodeHistoryShape,
+} from '../cluster/outcomes.ts'
 import { type Absence, AbsenceShape } from '../cluster/peers.ts'
 import { type Provenance, ProvenanceShape } from '../cluster/provenance.ts'
-import { type Notice, NoticeShape } from '../cluster/recovery.ts'
+import { type RecoveryHint, RecoveryHintShape } from '../cluster/recovery.ts'
 import {
-  type Account,
-  AccountShape,
   type Directive,
   DirectiveShape,
-  type Tenure,
-  TenureShape,
+  type RemoteReport,
+  RemoteReportShape,
+  type RemoteSession,
+  RemoteSessionShape,
 } from '../cluster/remote-messages.ts'
 import { type CommitState, CommitStateShape, type Revision, RevisionShape } from '../cluster/revisions.ts'
-import type { Seating } from '../cluster/roster.ts'
-import { type Change, ChangeShape, type Cib, CibShape, type Deletion, DeletionShape } from '../policy/cib.ts'
+import type { NodeMapping } from '../cluster/roster.ts'
+import {
+  type Cib,
+  CibShape,
+  type Deletion,
+  DeletionShape,
+  type ParameterChange,
+  ParameterChangeShape,
+} from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
@@ -54,7 +68,7 @@ const file = 'spec/cluster/messages.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
 /** A sequence number in the total order: a ring, and the number of events counted on it so far. */
-export type Place = Rec & { readonly ring: Ring; readonly index: number }
+export type SequenceNumber = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
@@ -63,7 +77,7 @@ export type Place = Rec & { readonly ring: Ring; readonly index: number }
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
 /** A member's copy of the CIB, including status, as of sequence number `place`. */
-export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
+export type Replica = Rec & { readonly place: SequenceNumber; readonly cluster: Cluster }
 
 /**
  * The configuration as it is stored and replicated, without status.
@@ -86,7 +100,7 @@ export type Configuration = Rec & {
 /**
  * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
  */
-export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
+export type Grant = Rec & { readonly place: SequenceNumber; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * The status report that each member multicasts on a new ring. The reports replace Pacemaker's join protocol.
@@ -102,14 +116,14 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
  * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
  * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
  */
-export type Report = Rec & {
+export type MemberStatus = Rec & {
   readonly quorate: boolean
   readonly fresh: boolean
   readonly departed: boolean
   readonly since: number
   readonly panics: boolean
   readonly now: number
-  readonly own: Own
+  readonly own: NodeHistory
   readonly rebooting: SortedMap<NodeId, number>
   readonly unprobed: SortedSet<Job>
   readonly absences: SortedMap<NodeId, Absence>
@@ -135,7 +149,7 @@ export type RoleConfirmation = Rec & {
 }
 
 /** A request to the cluster, from an operator or from the daemon itself. */
-export type Order =
+export type ClusterRequest =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
   | Rec & { readonly kind: 'Revise'; readonly edit: Edit }
@@ -160,7 +174,7 @@ export type Order =
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
  * was sent on an earlier ring.
  */
-export type CibWord =
+export type ControllerMessage =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
   | Rec & {
     readonly kind: 'Offers'
@@ -179,7 +193,7 @@ export type CibWord =
   }
   | Rec & { readonly kind: 'CibSupplied'; readonly ring: Ring; readonly configuration: Configuration }
   | Rec & { readonly kind: 'KeepsAside'; readonly revisions: List<Revision> }
-  | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: Order; readonly base: number }
+  | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: ClusterRequest; readonly base: number }
   | Rec & { readonly kind: 'Applied'; readonly asker: NodeId; readonly id: number }
   | Rec & { readonly kind: 'CommitOffer'; readonly ring: Ring; readonly commit: CommitState }
   | Rec & { readonly kind: 'RevisionStored'; readonly ring: Ring; readonly revision: Revision }
@@ -198,9 +212,9 @@ export type CibWord =
     readonly kind: 'Holds'
     readonly ring: Ring
     readonly grants: SortedMap<string, Grant>
-    readonly revoked: SortedMap<string, Place>
+    readonly revoked: SortedMap<string, SequenceNumber>
   }
-  | Rec & { readonly kind: 'Expired'; readonly ring: Ring; readonly ticket: string; readonly place: Place }
+  | Rec & { readonly kind: 'Expired'; readonly ring: Ring; readonly ticket: string; readonly place: SequenceNumber }
   | Rec & { readonly kind: 'FencingEnded'; readonly event: FenceEvent }
   | Rec & { readonly kind: 'KnowsFencings'; readonly events: SortedSet<FenceEvent> }
   | Rec & { readonly kind: 'Heartbeat'; readonly ring: Ring; readonly deadline: number | null }
@@ -228,14 +242,19 @@ export type CibWord =
     readonly gained: SortedSet<NodeId>
     readonly broken: SortedSet<NodeId>
   }
-  | Rec & { readonly kind: 'Relays'; readonly satellite: NodeId; readonly tenure: Tenure; readonly account: Account }
+  | Rec & {
+    readonly kind: 'Relays'
+    readonly satellite: NodeId
+    /** session */ readonly tenure: RemoteSession
+    /** report */ readonly account: RemoteReport
+  }
   | Rec & { readonly kind: 'Noted'; readonly ring: Ring }
   | Rec & { readonly kind: 'GoesOn'; readonly ring: Ring }
   | Rec & { readonly kind: 'GivesUp'; readonly ring: Ring; readonly satellites: SortedSet<NodeId> }
-  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: Report }
+  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: MemberStatus }
   | Rec & { readonly kind: 'InDoubt'; readonly ring: Ring; readonly resources: SortedSet<string> }
   | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
-  | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: Ending }
+  | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: AgentResult }
   | Rec & {
     readonly kind: 'Fenced'
     readonly node: NodeId
@@ -291,25 +310,29 @@ export type CibWord =
   }
 
 /** Multicasts a message to all members, including this one. */
-export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
+export type Announce = Rec & { readonly kind: 'Announce'; /** msg */ readonly word: ControllerMessage }
 
 /** Delivers a message, in the ring's total order. */
-export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
+export type Announced = Rec & {
+  readonly kind: 'Announced'
+  /** msg */ readonly word: ControllerMessage
+  readonly from: NodeId
+}
 
 /** A message that still waits in the queue of `totem/delivery-queue`, and may never take effect. */
-export type MessageQueued = Rec & { readonly kind: 'MessageQueued'; readonly msg: CibWord }
+export type MessageQueued = Rec & { readonly kind: 'MessageQueued'; readonly msg: ControllerMessage }
 
 /**
  * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
  * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
  */
-export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
+export type RunAgent = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: RecoveryHint | null }
 
 /** The result of `RunAgent`. */
-export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
+export type AgentExited = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: AgentResult }
 
 /** Comes before the `AgentExited` of a stop whose agent asks for settling stops. */
-export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
+export type SettlingRequested = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
@@ -331,17 +354,17 @@ export type CompareParameters = Rec & { readonly kind: 'CompareParameters'; read
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly job: Job
-  readonly change: Change
+  readonly change: ParameterChange
 }
 
 /**
  * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
  * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
  */
-export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
+export type SubmitRequest = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: ClusterRequest }
 
 /** The answer to `SubmitRequest`. `done` means that all members have applied the request. */
-export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
+export type RequestAnswered = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
 /** Withdraws an unanswered request. */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
@@ -414,13 +437,13 @@ export type Reconfigured = Rec & {
 }
 
 /** From replication: apply a request that does not change the configuration. */
-export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
+export type ApplyRequest = Rec & { readonly kind: 'Obey'; readonly order: ClusterRequest; readonly from: NodeId }
 
 /** From the leases: the granted tickets. The value is true for a ticket on standby. */
-export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
+export type TicketsChanged = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
 /** From the attributes: the transient attributes that the scheduler sees, by node and name. */
-export type AttributesAre = Rec & {
+export type AttributesChanged = Rec & {
   readonly kind: 'AttributesAre'
   readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
 }
@@ -451,7 +474,7 @@ export type Planned = Rec & {
   readonly transition: Transition
   readonly host: number
   readonly cluster: Cluster
-  readonly place: Place
+  readonly place: SequenceNumber
   readonly deferred: SortedSet<number>
 }
 
@@ -463,7 +486,7 @@ export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; reado
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
 /** From the executor: the result of an operation. */
-export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
+export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: AgentResult }
 
 /** To the executor: emit `ReadyToExit` once the running agents have ended. */
 export type Drain = Rec & { readonly kind: 'Drain' }
@@ -473,7 +496,7 @@ export type Drain = Rec & { readonly kind: 'Drain' }
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
  * `RemoteLost`, no transition is computed until `Proceed`.
  */
-export type Expecting = Rec & {
+export type SatellitesExpected = Rec & {
   readonly kind: 'Expecting'
   readonly satellites: SortedSet<NodeId>
   readonly unclean: SortedSet<NodeId>
@@ -483,7 +506,7 @@ export type Expecting = Rec & {
 }
 
 /** To `cluster/remote-nodes`: a command for a satellite, which its parent forwards. */
-export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
+export type CommandSatellite = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
@@ -493,10 +516,10 @@ export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly n
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
  */
-export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
+export type SatellitesSupported = Rec & { readonly kind: 'AllKnowSatellites' }
 
 /** A satellite has reported its whole state. */
-export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
+export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: NodeHistory }
 
 /** These satellites get a new grace period. */
 export type GraceRenewed = Rec & { readonly kind: 'GraceRenewed'; readonly satellites: SortedSet<NodeId> }
@@ -505,15 +528,15 @@ export type GraceRenewed = Rec & { readonly kind: 'GraceRenewed'; readonly satel
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
 /** The result of an operation on a satellite. */
-export type RemoteRan = Rec & {
+export type RemoteResult = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
   readonly job: Job
-  readonly ending: Ending
+  readonly ending: AgentResult
 }
 
 /** A satellite wants to shut down. */
-export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
+export type RemoteShutdownRequested = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
 /** These satellites may start resources on this ring, which must be stored in `seen` first. */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
@@ -523,9 +546,10 @@ export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: 
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
-export const PlaceShape: RecordShape = {
+export const SequenceNumberShape: RecordShape = {
   kind: 'record',
   name: 'Place',
+  source: 'SequenceNumber',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'index', shape: { kind: 'int' } }],
 }
@@ -545,7 +569,7 @@ export const ReplicaShape: RecordShape = {
   kind: 'record',
   name: 'Replica',
   tag: false,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'cluster', shape: ClusterShape }],
+  fields: [{ name: 'place', shape: SequenceNumberShape }, { name: 'cluster', shape: ClusterShape }],
 }
 
 export const ConfigurationShape: RecordShape = {
@@ -567,15 +591,16 @@ export const GrantShape: RecordShape = {
   name: 'Grant',
   tag: false,
   fields: [
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', shape: SequenceNumberShape },
     { name: 'standby', shape: { kind: 'bool' } },
     { name: 'leased', shape: { kind: 'bool' } },
   ],
 }
 
-export const ReportShape: RecordShape = {
+export const MemberStatusShape: RecordShape = {
   kind: 'record',
   name: 'Report',
+  source: 'MemberStatus',
   tag: false,
   fields: [
     { name: 'quorate', shape: { kind: 'bool' } },
@@ -584,7 +609,7 @@ export const ReportShape: RecordShape = {
     { name: 'since', shape: { kind: 'int' } },
     { name: 'panics', shape: { kind: 'bool' } },
     { name: 'now', shape: { kind: 'int' } },
-    { name: 'own', shape: OwnShape },
+    { name: 'own', shape: NodeHistoryShape },
     { name: 'rebooting', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
     { name: 'unprobed', shape: { kind: 'set', of: JobShape } },
     { name: 'absences', shape: { kind: 'map', key: { kind: 'node' }, of: AbsenceShape } },
@@ -624,9 +649,10 @@ export const RoleConfirmationShape: RecordShape = {
   ],
 }
 
-export const OrderShape: EnumShape = {
+export const ClusterRequestShape: EnumShape = {
   kind: 'enum',
   name: 'Order',
+  source: 'ClusterRequest',
   cases: [
     {
       name: 'Configure',
@@ -671,19 +697,21 @@ export const OrderShape: EnumShape = {
       name: 'FenceAtOnce',
       fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'action', shape: { kind: 'text' } }],
     },
-    { name: 'Retire', fields: [] },
+    { name: 'Retire', source: 'RequestShutdown', fields: [] },
     { name: 'Barrier', fields: [] },
     { name: 'ConfirmRole', fields: [{ name: 'confirmation', shape: RoleConfirmationShape }] },
   ],
 }
 
-export const CibWordShape: EnumShape = {
+export const ControllerMessageShape: EnumShape = {
   kind: 'enum',
   name: 'CibWord',
+  source: 'ControllerMessage',
   cases: [
     { name: 'HasDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
     {
       name: 'Offers',
+      source: 'RevisionOffer',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'revision', shape: RevisionShape },
@@ -693,6 +721,7 @@ export const CibWordShape: EnumShape = {
     },
     {
       name: 'Hands',
+      source: 'CibSync',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
     },
     {
@@ -708,12 +737,17 @@ export const CibWordShape: EnumShape = {
       name: 'CibSupplied',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
     },
-    { name: 'KeepsAside', fields: [{ name: 'revisions', shape: { kind: 'list', of: RevisionShape } }] },
+    {
+      name: 'KeepsAside',
+      source: 'ConflictReport',
+      fields: [{ name: 'revisions', shape: { kind: 'list', of: RevisionShape } }],
+    },
     {
       name: 'Asked',
+      source: 'RequestSubmitted',
       fields: [
         { name: 'id', shape: { kind: 'int' } },
-        { name: 'order', shape: OrderShape },
+        { name: 'order', shape: ClusterRequestShape },
         { name: 'base', shape: { kind: 'int' } },
       ],
     },
@@ -749,13 +783,14 @@ export const CibWordShape: EnumShape = {
         { name: 'enough', shape: { kind: 'bool' } },
       ],
     },
-    { name: 'Lists', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
+    { name: 'Lists', source: 'NodelistReport', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
     {
       name: 'Holds',
+      source: 'TicketReport',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape } },
-        { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape } },
+        { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: SequenceNumberShape } },
       ],
     },
     {
@@ -763,11 +798,15 @@ export const CibWordShape: EnumShape = {
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'ticket', shape: { kind: 'text' } },
-        { name: 'place', shape: PlaceShape },
+        { name: 'place', shape: SequenceNumberShape },
       ],
     },
     { name: 'FencingEnded', fields: [{ name: 'event', shape: FenceEventShape }] },
-    { name: 'KnowsFencings', fields: [{ name: 'events', shape: { kind: 'set', of: FenceEventShape } }] },
+    {
+      name: 'KnowsFencings',
+      source: 'FenceHistorySync',
+      fields: [{ name: 'events', shape: { kind: 'set', of: FenceEventShape } }],
+    },
     {
       name: 'Heartbeat',
       fields: [
@@ -778,13 +817,18 @@ export const CibWordShape: EnumShape = {
     { name: 'HeartbeatAck', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
     {
       name: 'AwaitsReset',
+      source: 'ResetWaitRequest',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'node', shape: { kind: 'node' } },
         { name: 'time', shape: { kind: 'duration' } },
       ],
     },
-    { name: 'Waited', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
+    {
+      name: 'Waited',
+      source: 'ResetWaitDone',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }],
+    },
     {
       name: 'AttributesOf',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'snapshot', shape: AttributeSnapshotShape }],
@@ -801,6 +845,7 @@ export const CibWordShape: EnumShape = {
     { name: 'AttributeFlush', fields: [{ name: 'ring', shape: RingShape }, { name: 'name', shape: { kind: 'text' } }] },
     {
       name: 'Misses',
+      source: 'OverdueSatellites',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'satellites', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
@@ -809,6 +854,7 @@ export const CibWordShape: EnumShape = {
     },
     {
       name: 'Connects',
+      source: 'ConnectionChanges',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'gained', shape: { kind: 'set', of: { kind: 'node' } } },
@@ -817,28 +863,38 @@ export const CibWordShape: EnumShape = {
     },
     {
       name: 'Relays',
+      source: 'RelayedReport',
       fields: [
         { name: 'satellite', shape: { kind: 'node' } },
-        { name: 'tenure', shape: TenureShape },
-        { name: 'account', shape: AccountShape },
+        { name: 'tenure', source: 'session', shape: RemoteSessionShape },
+        { name: 'account', source: 'report', shape: RemoteReportShape },
       ],
     },
-    { name: 'Noted', fields: [{ name: 'ring', shape: RingShape }] },
-    { name: 'GoesOn', fields: [{ name: 'ring', shape: RingShape }] },
+    { name: 'Noted', source: 'StoredAck', fields: [{ name: 'ring', shape: RingShape }] },
+    { name: 'GoesOn', source: 'ResumeWithoutSatellites', fields: [{ name: 'ring', shape: RingShape }] },
     {
       name: 'GivesUp',
+      source: 'GracePeriodOver',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
       ],
     },
-    { name: 'Brings', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
+    {
+      name: 'Brings',
+      source: 'StateReport',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: MemberStatusShape }],
+    },
     {
       name: 'InDoubt',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'resources', shape: { kind: 'set', of: { kind: 'text' } } }],
     },
     { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
-    { name: 'Ran', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
+    {
+      name: 'Ran',
+      source: 'OperationResult',
+      fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }],
+    },
     {
       name: 'Fenced',
       fields: [
@@ -876,11 +932,11 @@ export const CibWordShape: EnumShape = {
       name: 'SwitchOnsInFlight',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'calls', shape: { kind: 'set', of: SwitchOnShape } }],
     },
-    { name: 'Ticks', fields: [{ name: 'now', shape: { kind: 'int' } }] },
-    { name: 'Enough', fields: [] },
+    { name: 'Ticks', source: 'ClockTick', fields: [{ name: 'now', shape: { kind: 'int' } }] },
+    { name: 'Enough', source: 'StartupTimeout', fields: [] },
     { name: 'CarriedOver', fields: [{ name: 'ring', shape: RingShape }, { name: 'carryover', shape: CarryoverShape }] },
     { name: 'TimeReached', fields: [{ name: 'ring', shape: RingShape }, { name: 'reading', shape: LocalTimeShape }] },
-    { name: 'PromotionDue', fields: [] },
+    { name: 'PromotionDue', source: 'PauseOver', fields: [] },
     { name: 'PlanDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
     { name: 'NeverQuorate', fields: [{ name: 'ring', shape: RingShape }] },
     { name: 'Proposal', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'job', shape: JobShape }] },
@@ -924,40 +980,43 @@ export const AnnounceShape: RecordShape = {
   kind: 'record',
   name: 'Announce',
   tag: true,
-  fields: [{ name: 'word', shape: CibWordShape }],
+  fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }],
 }
 
 export const AnnouncedShape: RecordShape = {
   kind: 'record',
   name: 'Announced',
   tag: true,
-  fields: [{ name: 'word', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
 export const MessageQueuedShape: RecordShape = {
   kind: 'record',
   name: 'MessageQueued',
   tag: true,
-  fields: [{ name: 'msg', shape: CibWordShape }],
+  fields: [{ name: 'msg', shape: ControllerMessageShape }],
 }
 
-export const RunShape: RecordShape = {
+export const RunAgentShape: RecordShape = {
   kind: 'record',
   name: 'Run',
+  source: 'RunAgent',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: { kind: 'option', of: NoticeShape } }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: { kind: 'option', of: RecoveryHintShape } }],
 }
 
-export const EndedShape: RecordShape = {
+export const AgentExitedShape: RecordShape = {
   kind: 'record',
   name: 'Ended',
+  source: 'AgentExited',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }],
 }
 
-export const SettlesShape: RecordShape = {
+export const SettlingRequestedShape: RecordShape = {
   kind: 'record',
   name: 'Settles',
+  source: 'SettlingRequested',
   tag: true,
   fields: [{ name: 'job', shape: JobShape }],
 }
@@ -983,19 +1042,21 @@ export const ParametersComparedShape: RecordShape = {
   kind: 'record',
   name: 'ParametersCompared',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'change', shape: ChangeShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'change', shape: ParameterChangeShape }],
 }
 
-export const AskShape: RecordShape = {
+export const SubmitRequestShape: RecordShape = {
   kind: 'record',
   name: 'Ask',
+  source: 'SubmitRequest',
   tag: true,
-  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'order', shape: OrderShape }],
+  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'order', shape: ClusterRequestShape }],
 }
 
-export const AnswerShape: RecordShape = {
+export const RequestAnsweredShape: RecordShape = {
   kind: 'record',
   name: 'Answer',
+  source: 'RequestAnswered',
   tag: true,
   fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'done', shape: { kind: 'bool' } }],
 }
@@ -1104,23 +1165,26 @@ export const ReconfiguredShape: RecordShape = {
   fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
 }
 
-export const ObeyShape: RecordShape = {
+export const ApplyRequestShape: RecordShape = {
   kind: 'record',
   name: 'Obey',
+  source: 'ApplyRequest',
   tag: true,
-  fields: [{ name: 'order', shape: OrderShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'order', shape: ClusterRequestShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
-export const TicketsAreShape: RecordShape = {
+export const TicketsChangedShape: RecordShape = {
   kind: 'record',
   name: 'TicketsAre',
+  source: 'TicketsChanged',
   tag: true,
   fields: [{ name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } }],
 }
 
-export const AttributesAreShape: RecordShape = {
+export const AttributesChangedShape: RecordShape = {
   kind: 'record',
   name: 'AttributesAre',
+  source: 'AttributesChanged',
   tag: true,
   fields: [
     {
@@ -1167,7 +1231,7 @@ export const PlannedShape: RecordShape = {
     { name: 'transition', shape: TransitionShape },
     { name: 'host', shape: { kind: 'int' } },
     { name: 'cluster', shape: ClusterShape },
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', shape: SequenceNumberShape },
     { name: 'deferred', shape: { kind: 'set', of: { kind: 'int' } } },
   ],
 }
@@ -1190,14 +1254,15 @@ export const FinishedShape: RecordShape = {
   kind: 'record',
   name: 'Finished',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }],
 }
 
 export const DrainShape: RecordShape = { kind: 'record', name: 'Drain', tag: true, fields: [] }
 
-export const ExpectingShape: RecordShape = {
+export const SatellitesExpectedShape: RecordShape = {
   kind: 'record',
   name: 'Expecting',
+  source: 'SatellitesExpected',
   tag: true,
   fields: [
     { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
@@ -1208,9 +1273,10 @@ export const ExpectingShape: RecordShape = {
   ],
 }
 
-export const DirectedShape: RecordShape = {
+export const CommandSatelliteShape: RecordShape = {
   kind: 'record',
   name: 'Directed',
+  source: 'CommandSatellite',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'directive', shape: DirectiveShape }],
 }
@@ -1222,13 +1288,19 @@ export const RemotesSettledShape: RecordShape = {
   fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-export const AllKnowSatellitesShape: RecordShape = { kind: 'record', name: 'AllKnowSatellites', tag: true, fields: [] }
+export const SatellitesSupportedShape: RecordShape = {
+  kind: 'record',
+  name: 'AllKnowSatellites',
+  source: 'SatellitesSupported',
+  tag: true,
+  fields: [],
+}
 
 export const RemoteFoundShape: RecordShape = {
   kind: 'record',
   name: 'RemoteFound',
   tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'own', shape: OwnShape }],
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'own', shape: NodeHistoryShape }],
 }
 
 export const GraceRenewedShape: RecordShape = {
@@ -1245,20 +1317,22 @@ export const RemoteLostShape: RecordShape = {
   fields: [{ name: 'node', shape: { kind: 'node' } }],
 }
 
-export const RemoteRanShape: RecordShape = {
+export const RemoteResultShape: RecordShape = {
   kind: 'record',
   name: 'RemoteRan',
+  source: 'RemoteResult',
   tag: true,
   fields: [
     { name: 'node', shape: { kind: 'node' } },
     { name: 'job', shape: JobShape },
-    { name: 'ending', shape: EndingShape },
+    { name: 'ending', shape: AgentResultShape },
   ],
 }
 
-export const RemoteRetiresShape: RecordShape = {
+export const RemoteShutdownRequestedShape: RecordShape = {
   kind: 'record',
   name: 'RemoteRetires',
+  source: 'RemoteShutdownRequested',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }],
 }
@@ -1277,7 +1351,7 @@ export const ProceedShape: RecordShape = {
   fields: [{ name: 'without', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-const Seating$ = maker<Seating>('nodes', 'hosts')
+const NodeMapping$ = maker<NodeMapping>('nodes', 'hosts')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
 /**
@@ -1286,7 +1360,7 @@ const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandt
 export const shutdownBarrierId: number = 0
 
 /** The members whose daemon has started since another member called a device to reboot them. */
-export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
+export function nodesBeingRebooted(reports: SortedMap<NodeId, MemberStatus>): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(reports).filter(
       ([n, target]) => reports.values.some(r => (get(r.rebooting, n) ?? target.since) < target.since)
@@ -1295,7 +1369,7 @@ export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSe
 }
 
 /** Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold. */
-export function isPerishable(order: Order): boolean {
+export function isPerishable(order: ClusterRequest): boolean {
   return order.kind === 'LeaseTicket' ||
     order.kind === 'ConfirmFenced' ||
     order.kind === 'ConfirmRole' ||
@@ -1313,16 +1387,16 @@ export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-export function mappingOf(cluster: Cluster): Seating {
-  return Seating$({ nodes: cluster.cib.nodes, hosts: cluster.hosts })
+export function mappingOf(cluster: Cluster): NodeMapping {
+  return NodeMapping$({ nodes: cluster.cib.nodes, hosts: cluster.hosts })
 }
 
-export function withMapping(cluster: Cluster, now: Seating): Cluster {
+export function withMapping(cluster: Cluster, now: NodeMapping): Cluster {
   return alter(cluster, { hosts: now.hosts, cib: alter(cluster.cib, { nodes: now.nodes }) })
 }
 
 /** The order of sequence numbers: by ring id, then by index. */
-export function precedes(one: Place, other: Place): boolean {
+export function precedes(one: SequenceNumber, other: SequenceNumber): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
@@ -1353,3 +1427,39 @@ export function withTransientAttributes(
   }
   return cluster
 }
+
+// The serialised names, for programs that import them.
+export type Place = SequenceNumber
+export const PlaceShape = SequenceNumberShape
+export type Report = MemberStatus
+export const ReportShape = MemberStatusShape
+export type Order = ClusterRequest
+export const OrderShape = ClusterRequestShape
+export type CibWord = ControllerMessage
+export const CibWordShape = ControllerMessageShape
+export type Run = RunAgent
+export const RunShape = RunAgentShape
+export type Ended = AgentExited
+export const EndedShape = AgentExitedShape
+export type Settles = SettlingRequested
+export const SettlesShape = SettlingRequestedShape
+export type Ask = SubmitRequest
+export const AskShape = SubmitRequestShape
+export type Answer = RequestAnswered
+export const AnswerShape = RequestAnsweredShape
+export type Obey = ApplyRequest
+export const ObeyShape = ApplyRequestShape
+export type TicketsAre = TicketsChanged
+export const TicketsAreShape = TicketsChangedShape
+export type AttributesAre = AttributesChanged
+export const AttributesAreShape = AttributesChangedShape
+export type Expecting = SatellitesExpected
+export const ExpectingShape = SatellitesExpectedShape
+export type Directed = CommandSatellite
+export const DirectedShape = CommandSatelliteShape
+export type AllKnowSatellites = SatellitesSupported
+export const AllKnowSatellitesShape = SatellitesSupportedShape
+export type RemoteRan = RemoteResult
+export const RemoteRanShape = RemoteResultShape
+export type RemoteRetires = RemoteShutdownRequested
+export const RemoteRetiresShape = RemoteShutdownRequestedShape

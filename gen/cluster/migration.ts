@@ -30,9 +30,9 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { isActionEntry, lastAction, mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Job,
-  type Own,
+  type NodeHistory,
   awaitsReload,
   historyOf,
   isObsolete,
@@ -47,8 +47,8 @@ import {
 import { withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import {
-  type Deed,
   type Step,
+  type StepCommand,
   hostOf,
   jobOf,
   probedResource,
@@ -58,7 +58,7 @@ import {
 } from '../cluster/steps.ts'
 import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
 import { monitorKey } from '../policy/actions/actions.ts'
-import type { Cib, History, Outcome, ResourceEntry } from '../policy/cib.ts'
+import type { Cib, History, OpHistoryEntry, ResourceEntry } from '../policy/cib.ts'
 import { waitsTransitively } from '../policy/graph/synapses.ts'
 import {
   exitNotRunning,
@@ -73,9 +73,9 @@ import {
   taskStop,
 } from '../policy/ocf.ts'
 import type { Transition } from '../policy/scheduler.ts'
-import { type Work_, activeNodeOf } from '../policy/state.ts'
+import { type SchedulerState, activeNodeOf } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
-import { type Block, type Rule, type Value, boolValue } from '../policy/values.ts'
+import { type NameValueSet, type Rule, type Value, boolValue } from '../policy/values.ts'
 
 /**
  * Live migration. `migrate_to` is the only action that activates a resource on a node other than the one that runs the action. After
@@ -104,14 +104,14 @@ export const RouteShape: RecordShape = {
   fields: [{ name: 'source', shape: { kind: 'text' } }, { name: 'target', shape: { kind: 'text' } }],
 }
 
-const Fences$ = maker<Deed>('kind', 'host', 'action')
-const Runs$ = maker<Deed>('kind', 'host', 'job')
+const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
+const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-export function allows(blocks: List<Block>): boolean {
+export function allows(blocks: List<NameValueSet>): boolean {
   return blocks.items.some(b => boolValue(b.values, 'allow-migrate', false))
 }
 
@@ -144,11 +144,11 @@ export function isReprobe(step: Step): boolean {
 }
 
 /** Whether there is an unclean node that this transition does not fence. It may still be migrating a resource. */
-export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
+export function hasUnfenced(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
       h => itemAt(work.hosts, h, '55:7').unclean &&
-        !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
+        !steps.values.some(s => same(s.deed, FenceNode$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
 
@@ -158,7 +158,7 @@ export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolea
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   doubted: SortedSet<string>,
 ): SortedMap<number, Step> {
   if (size(doubted) === 0) {
@@ -195,7 +195,7 @@ export function withReprobes(
           steps,
           id3,
           Step$({
-            deed: Runs$({ kind: 'Runs', host: h, job: probe }),
+            deed: RunOperation$({ kind: 'Runs', host: h, job: probe }),
             action: -1,
             after: union(fencing, keysOf(ahead)),
             begun: false,
@@ -216,7 +216,7 @@ export function withReprobes(
 }
 
 /** Whether the last action was a probe that failed with the same result. */
-export function repeatsFailedProbe(previous: Outcome | null, ending: Ending): boolean {
+export function repeatsFailedProbe(previous: OpHistoryEntry | null, ending: AgentResult): boolean {
   if (previous !== null) return previous.task === taskMonitor &&
     showsFailure(previous) &&
     previous.status === ending.status &&
@@ -227,7 +227,7 @@ export function repeatsFailedProbe(previous: Outcome | null, ending: Ending): bo
 /**
  * Adds an `expect` step before each `migrate_to`. It has the action, and therefore the parameters, of the `migrate_from`.
  */
-export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+export function withTargetsPrepared(given2: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
   let id: number = int((last(keysOf(given2)) ?? 0) + 1, '107:12')
   const arriving = mapOf<number | null, Step>(
@@ -247,7 +247,7 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
           steps,
           id,
           alter(arrival, {
-            deed: Runs$({ kind: 'Runs', host: h, job: alter(job, { task: taskExpect }) }),
+            deed: RunOperation$({ kind: 'Runs', host: h, job: alter(job, { task: taskExpect }) }),
             after: s2.after,
           }),
         )
@@ -265,7 +265,7 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
  */
 export function withTargetsStoppedLast(
   steps: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   doubted: SortedSet<string>,
 ): SortedMap<number, Step> {
   const fencing = setOf<number>(
@@ -307,7 +307,7 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
  * neither a history nor a first probe is excluded from resource discovery.
  */
-export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
+export function seemsInactive(work: SchedulerState, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
   if (!itemAt(work.hosts, host, '149:10').online || itemAt(work.hosts, host, '149:37').unclean) {
     return false
   }
@@ -319,7 +319,7 @@ export function seemsInactive(work: Work_, host: number, probe: Job, ahead: Sort
  * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
  * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
  */
-export function isArriving(work: Work_, host: number, probe: Job): boolean {
+export function isArriving(work: SchedulerState, host: number, probe: Job): boolean {
   return work.resources.items.some(
     r => r.name === probe.name && (!r.unique || r.number === probe.number) && r.place === host && r.migration !== null
   )
@@ -356,7 +356,7 @@ export function stopsOn(step: Step, job: Job, host: number | null): boolean {
  * Whether a step stops a resource on the source of a migration that an earlier transition has completed. The scheduler neither reloads
  * nor migrates the resource in that graph, so another one has to follow. `MigrationReloadsAborted` checks that.
  */
-export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
+export function endsDanglingMigration(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   return steps.values.some(
     s => taskOf(s) === taskStop && s.action >= 0 && itemAt(work.actions, s.action, '177:69').aborts
   )
@@ -365,7 +365,7 @@ export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work
 /**
  * The same if the source is fenced, or if a stop ends a failed migration. The scheduler may count that as two instances of a clone.
  */
-export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
+export function endsBrokenMigration(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   return steps.values.some(
     s => given(
       s.deed,
@@ -433,7 +433,7 @@ export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
   const names = migratable(cib2)
   for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
-    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '223:29'))
+    let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, n, '223:29'))
     for (const i2 of indices(own.histories).items.filter(
       i => has(names, itemAt(own.histories, i, '227:13').name) &&
         itemAt(own.histories, i, '227:60').outcomes.items.some(o => o.latest)
@@ -443,7 +443,7 @@ export function withReprobesAsStops(cib: Cib): Cib {
           own.histories,
           i2,
           alter(itemAt(own.histories, i2, '229:7'), {
-            outcomes: new List<Outcome>(
+            outcomes: new List<OpHistoryEntry>(
               itemAt(own.histories, i2, '233:18').outcomes.items.map(
                 o2 => isActionEntry(o2) &&
                   o2.task === taskMonitor &&
@@ -479,7 +479,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
         own.histories.items.map(
           h2 => hasOldRoute(h2, cib2)
             ? alter(h2, {
-                outcomes: new List<Outcome>(
+                outcomes: new List<OpHistoryEntry>(
                   h2.outcomes.items.map(o => o.latest ? alter(o, { source: null, target: null }) : o),
                 ),
               })
@@ -562,21 +562,21 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
 }
 
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
-  const never2 = Block$({
+  const never2 = NameValueSet$({
     rule: Known$({ kind: 'Known', holds: true }),
     values: mapOf<string, Value>([['allow-migrate', alter(valueOne, { text: 'false', truth: false })]]),
   })
   return alter(cib, {
     resources: new List<ResourceEntry>(
       cib.resources.items.map(
-        r => has(barred, r.name) ? alter(r, { meta: concat(List.of<Block>(never2), r.meta) }) : r
+        r => has(barred, r.name) ? alter(r, { meta: concat(List.of<NameValueSet>(never2), r.meta) }) : r
       ),
     ),
   })
 }
 
 /** The route of each `migrate_to` and `migrate_from` step. */
-export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
+export function routesOf(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), taskMigrateTo, taskMigrateFrom)).map(
       ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '321:23').resource ?? 0)] as const
@@ -584,7 +584,7 @@ export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap
   )
 }
 
-export function routeOf(work: Work_, r: number): Route {
+export function routeOf(work: SchedulerState, r: number): Route {
   return Route$({
     source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '327:13').name,
     target: itemAt(work.hosts, itemAt(work.resources, r, '328:24').place ?? 0, '328:13').name,
@@ -594,13 +594,13 @@ export function routeOf(work: Work_, r: number): Route {
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
  */
-export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
+export function withMigrationRoute(own: NodeHistory, job: Job, route: Route, cib: Cib): NodeHistory {
   const source = first(
-    new List<Own>(cib.nodes.items.filter(n => n.name === route.source).map(n => nodeHistoryOf(n))),
+    new List<NodeHistory>(cib.nodes.items.filter(n => n.name === route.source).map(n => nodeHistoryOf(n))),
   ) ??
     own
   const old = historyOf(source, job)
-  const outcomes = new List<Outcome>(
+  const outcomes = new List<OpHistoryEntry>(
     outcomesOf(own, job).items.map(
       o => o.status === statusPending ? alter(o, { source: route.source, target: route.target }) : o
     ),

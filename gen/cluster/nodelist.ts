@@ -107,16 +107,16 @@ export type NodelistShared = Rec & {
 /**
  * From the controller, after each event that may have changed the roster. `AmendNodes` asks replication to add and remove nodes.
  */
-export type RosterIs = Rec & { readonly kind: 'RosterIs'; readonly roster: Roster }
+export type RosterChanged = Rec & { readonly kind: 'RosterIs'; readonly roster: Roster }
 
-export type Amend = Rec & {
+export type AmendNodes = Rec & {
   readonly kind: 'Amend'
   readonly added: SortedMap<NodeId, NodeEntry>
   readonly removed: SortedSet<NodeId>
 }
 
 /** To the runtime: exchange datagrams with these nodes from now on. */
-export type PeersAre = Rec & { readonly kind: 'PeersAre'; readonly peers: SortedSet<NodeId> }
+export type PeersChanged = Rec & { readonly kind: 'PeersAre'; readonly peers: SortedSet<NodeId> }
 
 /** Reports an obstacle to the operator, once each time that it arises. */
 export type Deferred = Rec & { readonly kind: 'Deferred'; readonly node: NodeId; readonly obstacle: Obstacle }
@@ -191,16 +191,18 @@ export const NodelistSharedShape: RecordShape = {
   fields: [{ name: 'snapshot', shape: SnapshotShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
-export const RosterIsShape: RecordShape = {
+export const RosterChangedShape: RecordShape = {
   kind: 'record',
   name: 'RosterIs',
+  source: 'RosterChanged',
   tag: true,
   fields: [{ name: 'roster', shape: RosterShape }],
 }
 
-export const AmendShape: RecordShape = {
+export const AmendNodesShape: RecordShape = {
   kind: 'record',
   name: 'Amend',
+  source: 'AmendNodes',
   tag: true,
   fields: [
     { name: 'added', shape: { kind: 'map', key: { kind: 'node' }, of: NodeEntryShape } },
@@ -208,9 +210,10 @@ export const AmendShape: RecordShape = {
   ],
 }
 
-export const PeersAreShape: RecordShape = {
+export const PeersChangedShape: RecordShape = {
   kind: 'record',
   name: 'PeersAre',
+  source: 'PeersChanged',
   tag: true,
   fields: [{ name: 'peers', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
@@ -225,8 +228,8 @@ export const DeferredShape: RecordShape = {
 const Ring$ = maker<Ring>('rep', 'seq')
 const Snapshot$ = maker<Snapshot>('ring', 'listing', 'delisted', 'entry')
 const ShareNodelist$ = maker<ShareNodelist>('kind', 'snapshot')
-const PeersAre$ = maker<PeersAre>('kind', 'peers')
-const Amend$ = maker<Amend>('kind', 'added', 'removed')
+const PeersChanged$ = maker<PeersChanged>('kind', 'peers')
+const AmendNodes$ = maker<AmendNodes>('kind', 'added', 'removed')
 const Deferred$ = maker<Deferred>('kind', 'node', 'obstacle')
 const Listing$ = maker<Listing>('dynamic', 'version', 'ids')
 
@@ -290,7 +293,7 @@ function react(name: string): Reaction<NodelistWork> {
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
     .with('Relisted', () => (x, { body }) => onRelisted(x, body as Relisted))
     .with('NodelistShared', () => (x, { body }) => onNodelistShared(x, body as NodelistShared))
-    .with('RosterIs', () => (x, { body }) => onRosterIs(x, body as RosterIs))
+    .with('RosterIs', () => (x, { body }) => onRosterChanged(x, body as RosterChanged))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -333,7 +336,7 @@ function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistSh
   decide(x)
 }
 
-function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
+function onRosterChanged(x: NodelistWork, { roster: now }: RosterChanged): void {
   const { state } = x
   if (!x.asked(24, !same(state.roster, now))) return x.refuse(24) // the value is unchanged
   state.roster = x.wrote(25, now)
@@ -362,7 +365,7 @@ function updatePeers(x: NodelistWork): void {
   // they stay
   if (!x.asked(0, state.listing.dynamic && size(state.listing.ids) !== 0 && !same(peers, state.reached))) return
   state.reached = x.wrote(1, peers)
-  x.emit(PeersAre$({ kind: 'PeersAre', peers }))
+  x.emit(PeersChanged$({ kind: 'PeersAre', peers }))
 }
 
 function decide(x: NodelistWork): void {
@@ -409,7 +412,7 @@ function amend(x: NodelistWork, cib: Roster): void {
     ),
   )
   if (x.asked(6, size(added) !== 0 || size(removed) !== 0)) {
-    x.emit(Amend$({ kind: 'Amend', added, removed }))
+    x.emit(AmendNodes$({ kind: 'Amend', added, removed }))
   }
 }
 
@@ -530,8 +533,8 @@ const rules: Rules<NodelistConfig, NodelistState> = {
 }
 
 export const Nodelist: Machine<NodelistConfig, NodelistState, {
-  hears: Regular | SyncDone | Relisted | NodelistShared | RosterIs,
-  emits: ShareNodelist | PeersAre | Amend | Deferred,
+  hears: Regular | SyncDone | Relisted | NodelistShared | RosterChanged,
+  emits: ShareNodelist | PeersChanged | AmendNodes | Deferred,
   messages: never,
 }> = {
   kind: 'machine',
@@ -543,9 +546,9 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [RegularShape, SyncDoneShape, RelistedShape, NodelistSharedShape, RosterIsShape],
+  hears: [RegularShape, SyncDoneShape, RelistedShape, NodelistSharedShape, RosterChangedShape],
   sends: [],
-  emits: [ShareNodelistShape, PeersAreShape, AmendShape, DeferredShape],
+  emits: [ShareNodelistShape, PeersChangedShape, AmendNodesShape, DeferredShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),
@@ -553,3 +556,11 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type RosterIs = RosterChanged
+export const RosterIsShape = RosterChangedShape
+export type Amend = AmendNodes
+export const AmendShape = AmendNodesShape
+export type PeersAre = PeersChanged
+export const PeersAreShape = PeersChangedShape

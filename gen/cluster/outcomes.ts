@@ -23,14 +23,14 @@ import { List, type Rec, type SortedSet, compare, maker, mapOf, setOf } from '..
 import { interruptsMonitors } from '../cluster/agent-order.ts'
 import { isAction, isActionEntry, isFailure, isMonitorEntry, mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
-  type Change,
   type Cib,
-  type Failures,
-  FailuresShape,
+  type FailCountEntry,
+  FailCountEntryShape,
   type History,
   HistoryShape,
   type NodeEntry,
-  type Outcome,
+  type OpHistoryEntry,
+  type ParameterChange,
 } from '../policy/cib.ts'
 import {
   exitError,
@@ -54,8 +54,8 @@ import {
   taskStop,
 } from '../policy/ocf.ts'
 import { infinity, plus } from '../policy/scores.ts'
-import { type Key, KeyShape } from '../policy/state.ts'
-import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
+import { type ActionKey, ActionKeyShape } from '../policy/state.ts'
+import { type NameValueSet, NameValueSetShape, type Rule, type Value } from '../policy/values.ts'
 
 /**
  * A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
@@ -92,7 +92,7 @@ export type Job = Rec & {
   readonly interval: number
   readonly timeout: number
   readonly expected: number
-  readonly notifies: Key | null
+  readonly notifies: ActionKey | null
 }
 
 /** A resource, or one instance of a unique clone. */
@@ -102,7 +102,7 @@ export type Instance = Rec & { readonly name: string; readonly number: number | 
  * The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
  * failure.
  */
-export type Ending = Rec & {
+export type AgentResult = Rec & {
   readonly status: number
   readonly code: number
   readonly at: number
@@ -113,9 +113,9 @@ export type Ending = Rec & {
  * One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
  * memory.
  */
-export type Own = Rec & {
-  readonly transient: List<Block>
-  readonly failures: List<Failures>
+export type NodeHistory = Rec & {
+  readonly transient: List<NameValueSet>
+  readonly failures: List<FailCountEntry>
   readonly histories: List<History>
 }
 
@@ -133,7 +133,7 @@ export const JobShape: RecordShape = {
     { name: 'interval', shape: { kind: 'int' } },
     { name: 'timeout', shape: { kind: 'int' } },
     { name: 'expected', shape: { kind: 'int' } },
-    { name: 'notifies', shape: { kind: 'option', of: KeyShape } },
+    { name: 'notifies', shape: { kind: 'option', of: ActionKeyShape } },
   ],
 }
 
@@ -147,9 +147,10 @@ export const InstanceShape: RecordShape = {
   ],
 }
 
-export const EndingShape: RecordShape = {
+export const AgentResultShape: RecordShape = {
   kind: 'record',
   name: 'Ending',
+  source: 'AgentResult',
   tag: false,
   fields: [
     { name: 'status', shape: { kind: 'int' } },
@@ -159,20 +160,21 @@ export const EndingShape: RecordShape = {
   ],
 }
 
-export const OwnShape: RecordShape = {
+export const NodeHistoryShape: RecordShape = {
   kind: 'record',
   name: 'Own',
+  source: 'NodeHistory',
   tag: false,
   fields: [
-    { name: 'transient', shape: { kind: 'list', of: BlockShape } },
-    { name: 'failures', shape: { kind: 'list', of: FailuresShape } },
+    { name: 'transient', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'failures', shape: { kind: 'list', of: FailCountEntryShape } },
     { name: 'histories', shape: { kind: 'list', of: HistoryShape } },
   ],
 }
 
-const Own$ = maker<Own>('transient', 'failures', 'histories')
+const NodeHistory$ = maker<NodeHistory>('transient', 'failures', 'histories')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
-const Outcome$ = maker<Outcome>(
+const OpHistoryEntry$ = maker<OpHistoryEntry>(
   'task',
   'interval',
   'status',
@@ -195,9 +197,9 @@ const History$ = maker<History>(
   'changedSinceStart',
   'cleanedUp',
 )
-const Failures$ = maker<Failures>('name', 'number', 'count', 'last', 'task', 'interval', 'reason')
+const FailCountEntry$ = maker<FailCountEntry>('name', 'number', 'count', 'last', 'task', 'interval', 'reason')
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const Job$ = maker<Job>(
   'name',
   'number',
@@ -224,19 +226,19 @@ export {
   showsFailure,
 } from '../cluster/history-entries.ts'
 
-export const emptyHistory: Own = Own$({
-  transient: List.of<Block>(),
-  failures: List.of<Failures>(),
+export const emptyHistory: NodeHistory = NodeHistory$({
+  transient: List.of<NameValueSet>(),
+  failures: List.of<FailCountEntry>(),
   histories: List.of<History>(),
 })
 
 /** The exit codes of `compare`. */
-export const comparisons: List<Change> = List.of<Change>('Same', 'Restarting', 'Reloadable')
+export const comparisons: List<ParameterChange> = List.of<ParameterChange>('Same', 'Restarting', 'Reloadable')
 
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-export function nodeHistoryOf(node: NodeEntry): Own {
-  return Own$({
+export function nodeHistoryOf(node: NodeEntry): NodeHistory {
+  return NodeHistory$({
     transient: node.transient,
     failures: node.failures,
     histories: given(node.peer, it => it !== null ? it.histories : List.of<History>()),
@@ -262,7 +264,7 @@ export function isConfigured(job: Job, cib: Cib): boolean {
  * Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
  * counts as its healthy form.
  */
-export function failed(job: Job, ending: Ending): boolean {
+export function failed(job: Job, ending: AgentResult): boolean {
   return isFailure(job.task, job.interval, job.expected, ending.status, ending.code)
 }
 
@@ -277,7 +279,7 @@ export function comparesFailure(job: Job): boolean {
   return job.task === taskCompare && job.expected === exitError
 }
 
-export function awaitsComparison(o: Outcome): boolean {
+export function awaitsComparison(o: OpHistoryEntry): boolean {
   return o.latest && o.parameters === 'Unrecorded'
 }
 
@@ -293,8 +295,8 @@ export function isAdoptingProbe(job: Job): boolean {
   return isProbe(job) && job.expected === exitOk
 }
 
-export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
-  return Outcome$({
+export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): OpHistoryEntry {
+  return OpHistoryEntry$({
     task: job.task,
     interval: job.interval,
     status,
@@ -310,12 +312,12 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 }
 
 /** Whether an entry is the pending one of this operation, or the latest result of this monitor. */
-export function tracks(o: Outcome, job: Job): boolean {
+export function tracks(o: OpHistoryEntry, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval && (o.status === statusPending || isMonitorEntry(o))
 }
 
 /** Sorts histories that were read from a file. */
-export function sorted(own: Own): Own {
+export function sorted(own: NodeHistory): NodeHistory {
   return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
 }
 
@@ -350,7 +352,7 @@ export function historyIndexOf(histories: List<History>, job: Job, behind: numbe
 }
 
 /** The job's history, which is empty if there is none. */
-export function historyOf(own: Own, job: Job): History {
+export function historyOf(own: NodeHistory, job: Job): History {
   const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
   return at2 < 0
     ? History$({
@@ -359,19 +361,19 @@ export function historyOf(own: Own, job: Job): History {
         class: job.class,
         provider: job.provider,
         type: job.type,
-        outcomes: List.of<Outcome>(),
+        outcomes: List.of<OpHistoryEntry>(),
         changedSinceStart: null,
         cleanedUp: false,
       })
     : itemAt(own.histories, at2, '148:10')
 }
 
-export function outcomesOf(own: Own, job: Job): List<Outcome> {
+export function outcomesOf(own: NodeHistory, job: Job): List<OpHistoryEntry> {
   return historyOf(own, job).outcomes
 }
 
 /** Replaces the job's history. Among the instances of a resource, the most recently written comes last. */
-export function withHistory(own: Own, job: Job, now: History): Own {
+export function withHistory(own: NodeHistory, job: Job, now: History): NodeHistory {
   let histories: List<History> = own.histories
   const behind = upperBoundOf(histories, job.name)
   const at2 = historyIndexOf(histories, job, behind)
@@ -387,7 +389,7 @@ export function withHistory(own: Own, job: Job, now: History): Own {
   return alter(own, { histories })
 }
 
-export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
+export function withOutcomes(own: NodeHistory, job: Job, outcomes: List<OpHistoryEntry>): NodeHistory {
   return withHistory(own, job, alter(historyOf(own, job), { outcomes }))
 }
 
@@ -407,7 +409,7 @@ export function isRecorded(job: Job): boolean {
 }
 
 /** Records an operation as pending. */
-export function withPendingOperation(own: Own, job: Job): Own {
+export function withPendingOperation(own: NodeHistory, job: Job): NodeHistory {
   if (!isRecorded(job)) {
     return own
   }
@@ -415,7 +417,7 @@ export function withPendingOperation(own: Own, job: Job): Own {
   if (among<string>(job.task, taskStart, taskMigrateFrom) || !mayRun(history.outcomes)) {
     history = asDefinedBy(history, job)
   }
-  const kept = new List<Outcome>(
+  const kept = new List<OpHistoryEntry>(
     history.outcomes.items.filter(
       o => !tracks(o, job) &&
         !(cancelsMonitors(job) && (isMonitorEntry(o) || isActionEntry(o) && o.status === statusPending))
@@ -432,7 +434,7 @@ export function withPendingOperation(own: Own, job: Job): Own {
  * Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
  * way therefore counts as one failure, and its recovery is reported.
  */
-export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
+export function mustRecord(own: NodeHistory, job: Job, ending: AgentResult): boolean {
   return outcomesOf(own, job).items.some(
     o => tracks(o, job) && o.status !== statusCancelled && (o.status !== ending.status || o.code !== ending.code) ||
       o.status === statusPending && interruptsMonitors(o.task) && isNewFailure(own, job, ending)
@@ -443,7 +445,7 @@ export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
  * Whether a result is the first failure of this monitor since the last action. It counts even if the monitor has been cancelled for a stop
  * or demotion, because the monitor may have caused that action itself, by deleting a promotion score just before it exits.
  */
-export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
+export function isNewFailure(own: NodeHistory, job: Job, ending: AgentResult): boolean {
   const all = outcomesOf(own, job)
   const since = drop(
     all,
@@ -466,16 +468,18 @@ export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
  * does.
  */
-export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
+export function withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: boolean): NodeHistory {
   let history: History = historyOf(own, job)
-  const begun = first(new List<Outcome>(history.outcomes.items.filter(o => tracks(o, job))))
+  const begun = first(new List<OpHistoryEntry>(history.outcomes.items.filter(o => tracks(o, job))))
   const overtaken = begun === null &&
     cancelsMonitors(job) &&
     history.outcomes.items.some(o2 => isActionEntry(o2) && o2.status === statusPending)
   if (!isRecorded(job) || overtaken) {
     return own
   }
-  history = alter(history, { outcomes: new List<Outcome>(history.outcomes.items.filter(o3 => !tracks(o3, job))) })
+  history = alter(history, {
+    outcomes: new List<OpHistoryEntry>(history.outcomes.items.filter(o3 => !tracks(o3, job))),
+  })
   const result = completing(begun, outcome(job, ending.status, ending.code, ending.at, false))
   if (comparesFailure(job)) {
     return begun === null ? own : withHistory(own, job, withFailureCompared(history, result))
@@ -491,7 +495,7 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
   if (failed(job, ending)) {
     history = alter(history, {
       outcomes: append(
-        new List<Outcome>(history.outcomes.items.filter(o4 => !o4.latest)),
+        new List<OpHistoryEntry>(history.outcomes.items.filter(o4 => !o4.latest)),
         alter(result, { latest: true }),
       ),
     })
@@ -524,10 +528,10 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
 }
 
 /** Makes a result the last action. An active resource keeps its agent and parameters until it has stopped. */
-export function recordAction(history: History, job: Job, result: Outcome): History {
+export function recordAction(history: History, job: Job, result: OpHistoryEntry): History {
   let history2: History = history
   const forgetsFailure = job.task === taskDemote && hasRecovered(history2.outcomes)
-  const others = new List<Outcome>(
+  const others = new List<OpHistoryEntry>(
     history2.outcomes.items.filter(
       o => !isActionEntry(o) && (o.status === statusPending || !isMonitorEntry(o)) && !(o.latest && forgetsFailure)
     ),
@@ -547,9 +551,9 @@ export function recordAction(history: History, job: Job, result: Outcome): Histo
  * Whether an action has succeeded since the last failure. A demotion replaces that action, but the scheduler does not take it for a
  * recovery. The record of the failure must therefore go with the action, or the instance would be restarted. The fail count stays.
  */
-export function hasRecovered(entries: List<Outcome>): boolean {
+export function hasRecovered(entries: List<OpHistoryEntry>): boolean {
   const o = last(
-    new List<Outcome>(entries.items.filter(o2 => o2.latest || isActionEntry(o2) && o2.status !== statusPending)),
+    new List<OpHistoryEntry>(entries.items.filter(o2 => o2.latest || isActionEntry(o2) && o2.status !== statusPending)),
   )
   if (o !== null) return !showsFailure(o)
   return false
@@ -559,7 +563,7 @@ export function hasRecovered(entries: List<Outcome>): boolean {
  * A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
  * its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
  */
-export function completing(begun: Outcome | null, result: Outcome): Outcome {
+export function completing(begun: OpHistoryEntry | null, result: OpHistoryEntry): OpHistoryEntry {
   if (begun === null) return result
   return alter(result, {
     parameters: begun.parameters,
@@ -573,9 +577,9 @@ export function completing(begun: Outcome | null, result: Outcome): Outcome {
  * Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
  * parameters, so the history is dropped, and the scheduler probes again.
  */
-export function provesNothing(history: History, result: Outcome): boolean {
+export function provesNothing(history: History, result: OpHistoryEntry): boolean {
   return history.changedSinceStart !== null &&
-    (!mayRun(List.of<Outcome>(result)) ||
+    (!mayRun(List.of<OpHistoryEntry>(result)) ||
       history.cleanedUp &&
         result.status === statusDone &&
         among<number>(result.code, exitInvalidParameter, exitNotConfigured))
@@ -584,26 +588,28 @@ export function provesNothing(history: History, result: Outcome): boolean {
 /**
  * Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
  */
-export function withParametersSettled(history: History, result: Outcome): History {
+export function withParametersSettled(history: History, result: OpHistoryEntry): History {
   let history2: History = history
   if (result.parameters !== 'Same' || history2.changedSinceStart === null) {
     return history2
   }
-  const change: Change = (result.task === taskCompare && includes(indices(comparisons), result.code)
+  const change: ParameterChange = (result.task === taskCompare && includes(indices(comparisons), result.code)
     ? itemAt(comparisons, result.code, '316:80')
-    : showsFailure(result) ? 'Restarting' : 'Same') as Change
+    : showsFailure(result) ? 'Restarting' : 'Same') as ParameterChange
   history2 = alter(history2, { changedSinceStart: change === 'Same' ? null : change })
   return history2
 }
 
 /** Applies the comparison of the last failure, unless the definition has changed again meanwhile. */
-export function withFailureCompared(history: History, result: Outcome): History {
+export function withFailureCompared(history: History, result: OpHistoryEntry): History {
   if (result.parameters !== 'Same') {
     return history
   }
-  const change: Change = (result.status === statusDone && result.code === exitOk ? 'Same' : 'Restarting') as Change
+  const change: ParameterChange = (result.status === statusDone && result.code === exitOk
+    ? 'Same'
+    : 'Restarting') as ParameterChange
   return alter(history, {
-    outcomes: new List<Outcome>(
+    outcomes: new List<OpHistoryEntry>(
       history.outcomes.items.map(o => awaitsComparison(o) ? alter(o, { parameters: change }) : o),
     ),
   })
@@ -612,9 +618,9 @@ export function withFailureCompared(history: History, result: Outcome): History 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
  */
-export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
+export function withFailureCounted(own: NodeHistory, job: Job, ending: AgentResult, fatal: boolean): NodeHistory {
   const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '333:16')
-  const now = Failures$({
+  const now = FailCountEntry$({
     name: job.name,
     number: job.number,
     count: isProbe(job) ? 0 : fatal ? infinity : plus(before2, 1),
@@ -626,18 +632,18 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   if (now.count === 0 && now.reason === '') {
     return own
   }
-  const others = new List<Failures>(own.failures.items.filter(f2 => !isOf(f2, job)))
-  return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
+  const others = new List<FailCountEntry>(own.failures.items.filter(f2 => !isOf(f2, job)))
+  return alter(own, { failures: new List<FailCountEntry>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-export function isOf(f: Failures, job: Job): boolean {
+export function isOf(f: FailCountEntry, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
 /** Clears a resource's fail counts and its record of the last failure. */
-export function withFailuresCleared(own: Own, name2: string): Own {
+export function withFailuresCleared(own: NodeHistory, name2: string): NodeHistory {
   return alter(own, {
-    failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
+    failures: new List<FailCountEntry>(own.failures.items.filter(f => f.name !== name2)),
     histories: new List<History>(own.histories.items.map(h => h.name === name2 ? withoutFailures(h) : h)),
   })
 }
@@ -647,7 +653,7 @@ export function withFailuresCleared(own: Own, name2: string): Own {
  */
 export function withoutFailures(h: History): History {
   return alter(h, {
-    outcomes: new List<Outcome>(
+    outcomes: new List<OpHistoryEntry>(
       h.outcomes.items.filter(o => !o.latest).map(
         o => isMonitorEntry(o) && showsFailure(o)
           ? alter(o, { status: statusUnknown, code: exitUnknown, changed: null })
@@ -660,7 +666,7 @@ export function withoutFailures(h: History): History {
 /**
  * Records that the definitions of these resources have changed. Those that may be active have to be compared again.
  */
-export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
+export function withOutdatedParameters(own: NodeHistory, names: SortedSet<string>): NodeHistory {
   return alter(own, {
     histories: new List<History>(
       own.histories.items.map(
@@ -668,7 +674,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
           ? h
           : alter(h, {
               changedSinceStart: mayRun(h.outcomes) ? 'Unrecorded' : null,
-              outcomes: new List<Outcome>(
+              outcomes: new List<OpHistoryEntry>(
                 h.outcomes.items.map(
                   o => isActionEntry(o) && o.status !== statusPending
                     ? o
@@ -684,9 +690,9 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
 }
 
 /** Deletes a resource's history and fail counts, so that the scheduler probes it again. */
-export function withoutHistory(own: Own, name2: string): Own {
+export function withoutHistory(own: NodeHistory, name2: string): NodeHistory {
   return alter(own, {
-    failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
+    failures: new List<FailCountEntry>(own.failures.items.filter(f => f.name !== name2)),
     histories: new List<History>(own.histories.items.filter(h => h.name !== name2)),
   })
 }
@@ -707,7 +713,7 @@ export function awaitsReload(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && h.changedSinceStart === 'Reloadable' && hasConfiguredAgent(h, cib)
 }
 
-export function withReloadDue(own: Own, job: Job): Own {
+export function withReloadDue(own: NodeHistory, job: Job): NodeHistory {
   return withHistory(own, job, alter(historyOf(own, job), { changedSinceStart: 'Reloadable' }))
 }
 
@@ -715,9 +721,9 @@ export function withReloadDue(own: Own, job: Job): Own {
  * Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
  * otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
  */
-export function withoutMonitor(own: Own, job: Job): Own {
+export function withoutMonitor(own: NodeHistory, job: Job): NodeHistory {
   const all = outcomesOf(own, job)
-  const current = new List<Outcome>(
+  const current = new List<OpHistoryEntry>(
     drop(
       all,
       max(
@@ -733,7 +739,7 @@ export function withoutMonitor(own: Own, job: Job): Own {
     itemAt(current, 0, '415:27').latest &&
     itemAt(current, 1, '415:56').status === statusDone &&
     !showsFailure(itemAt(current, 1, '415:109'))
-  const kept = new List<Outcome>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
+  const kept = new List<OpHistoryEntry>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,
     job,
@@ -743,25 +749,28 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-export function isOfMonitor(o: Outcome, job: Job): boolean {
+export function isOfMonitor(o: OpHistoryEntry, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval
 }
 
 /** Sets a transient attribute, or removes it with `None`. */
-export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
-  const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
+export function withTransientValue(own: NodeHistory, name2: string, value: Value | null): NodeHistory {
+  const others = new List<NameValueSet>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
     transient: value !== null
       ? append(
           others,
-          Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapOf<string, Value>([[name2, value]]) }),
+          NameValueSet$({
+            rule: Known$({ kind: 'Known', holds: true }),
+            values: mapOf<string, Value>([[name2, value]]),
+          }),
         )
       : others,
   })
 }
 
 /** Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts. */
-export function withUnfencedMark(own: Own): Own {
+export function withUnfencedMark(own: NodeHistory): NodeHistory {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
@@ -788,3 +797,9 @@ export function jobFor(h: History, task: string, timeout: number): Job {
     notifies: null,
   })
 }
+
+// The serialised names, for programs that import them.
+export type Ending = AgentResult
+export const EndingShape = AgentResultShape
+export type Own = NodeHistory
+export const OwnShape = NodeHistoryShape

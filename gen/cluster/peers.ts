@@ -4,9 +4,9 @@ import { alter, given, last, negate, size, sortBy } from '../../src/core/ops.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, maker } from '../../src/core/value.ts'
 import { mayRun } from '../cluster/history-entries.ts'
-import { type Own, nodeHistoryOf } from '../cluster/outcomes.ts'
-import { type Failures, type History, HistoryShape, type NodeEntry, type Peer } from '../policy/cib.ts'
-import type { Block } from '../policy/values.ts'
+import { type NodeHistory, nodeHistoryOf } from '../cluster/outcomes.ts'
+import { type FailCountEntry, type History, HistoryShape, type NodeEntry, type NodeStateEntry } from '../policy/cib.ts'
+import type { NameValueSet } from '../policy/values.ts'
 
 /**
  * The state of each node in the status section, and in particular whether an absent node may still have active resources.
@@ -34,10 +34,10 @@ export const AbsenceShape: RecordShape = {
 }
 
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
-const Peer$ = maker<Peer>('member', 'online', 'join', 'expected', 'histories')
+const NodeStateEntry$ = maker<NodeStateEntry>('member', 'online', 'join', 'expected', 'histories')
 
 /** The histories of the resources that may be active. */
-export function activeIn(own: Own): List<History> {
+export function activeIn(own: NodeHistory): List<History> {
   return new List<History>(own.histories.items.filter(h => mayRun(h.outcomes)))
 }
 
@@ -70,15 +70,25 @@ export function fromAbsences(node: NodeEntry, absences: List<Absence>, seen: num
       sortBy(absences.items, a2 => [a2.seq, a2.clean, a2.clean ? negate(size(a2.active)) : size(a2.active)]),
     ),
   )
-  if (a === null) return alter(node, { transient: List.of<Block>(), failures: List.of<Failures>(), peer: null })
+  if (a === null) return alter(node, {
+    transient: List.of<NameValueSet>(),
+    failures: List.of<FailCountEntry>(),
+    peer: null,
+  })
   return asOffline(node, a.clean && a.seq >= seen, a.active)
 }
 
 export function asOffline(node: NodeEntry, clean: boolean, active: List<History>): NodeEntry {
   return alter(node, {
-    transient: List.of<Block>(),
-    failures: List.of<Failures>(),
-    peer: Peer$({ member: 0, online: 0, join: 'down', expected: clean ? 'down' : 'member', histories: active }),
+    transient: List.of<NameValueSet>(),
+    failures: List.of<FailCountEntry>(),
+    peer: NodeStateEntry$({
+      member: 0,
+      online: 0,
+      join: 'down',
+      expected: clean ? 'down' : 'member',
+      histories: active,
+    }),
   })
 }
 
@@ -102,16 +112,16 @@ export function asShutDown(node: NodeEntry): NodeEntry {
 }
 
 /** Marks a node as online, with the history that it reported. */
-export function asOnline(node: NodeEntry, own: Own): NodeEntry {
+export function asOnline(node: NodeEntry, own: NodeHistory): NodeEntry {
   return alter(node, {
     transient: own.transient,
     failures: own.failures,
-    peer: Peer$({ member: 1, online: 1, join: 'member', expected: 'member', histories: own.histories }),
+    peer: NodeStateEntry$({ member: 1, online: 1, join: 'member', expected: 'member', histories: own.histories }),
   })
 }
 
 /** Replaces the history of an online node. Results that arrive after a node was fenced are ignored. */
-export function withNodeHistory(node: NodeEntry, own: Own): NodeEntry {
+export function withNodeHistory(node: NodeEntry, own: NodeHistory): NodeEntry {
   const p = node.peer
   if (p !== null) {
     if (p.online > 0) {

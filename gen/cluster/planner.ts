@@ -66,8 +66,8 @@ import {
 import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import { locksAfter, locksInForce, withLocks } from '../cluster/shutdown-locks.ts'
 import {
-  type Deed,
   type Step,
+  type StepCommand,
   StepShape,
   canonicalSteps,
   clearingsIn,
@@ -103,7 +103,7 @@ import {
 import type { Cib } from '../policy/cib.ts'
 import { taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart } from '../policy/ocf.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 
 /**
  * Decides what a cluster does next. `planTransition` takes the replica and what is in flight, and returns the steps of a transition,
@@ -248,7 +248,7 @@ const TransitionPlan$ = maker<TransitionPlan>(
   'locks',
 )
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
-const Passes$ = maker<Deed>('kind')
+const PseudoAction$ = maker<StepCommand>('kind')
 
 /** The input for a cluster in which nothing is in flight or in doubt. */
 export function idleInput(cib: Cib): PlanInput {
@@ -343,7 +343,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
   const wanted = input2.urgent ? urgentSteps(ordered, input2.earlier, cib) : withoutUnsafeRecoveries(ordered, work)
   if (input2.urgent &&
     !input2.startingUp &&
-    !pairs(wanted).some(([id, s]) => id >= 0 && !same(s.deed, Passes$({ kind: 'Passes' })))) {
+    !pairs(wanted).some(([id, s]) => id >= 0 && !same(s.deed, PseudoAction$({ kind: 'Passes' })))) {
     return alter(plan, {
       replans: List.of<Replan>(
         ReplanAfterActions$({
@@ -380,7 +380,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
     plan = alter(plan, {
       steps: mapValues(
         plan.steps,
-        (s4, id3) => has(futile, id3) ? alter(s4, { deed: Passes$({ kind: 'Passes' }) }) : s4,
+        (s4, id3) => has(futile, id3) ? alter(s4, { deed: PseudoAction$({ kind: 'Passes' }) }) : s4,
       ),
     })
     plan = alter(plan, {
@@ -411,7 +411,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
 /**
  * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
  */
-export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
+export function lastingDoubts(input2: PlanInput, work: SchedulerState): SortedSet<string> {
   if (size(input2.doubted) === 0) {
     return emptySet<string>()
   }
@@ -459,7 +459,11 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
 }
 
 /** The fail counts to clear before anything else. */
-export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
+export function clearingsDue(
+  graph: SortedMap<number, Step>,
+  input2: PlanInput,
+  work: SchedulerState,
+): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
   }
@@ -479,7 +483,7 @@ export function possibleSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
   cib: Cib,
-  work: Work_,
+  work: SchedulerState,
 ): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
   if (input2.protocol >= rolesProtocol) {
@@ -509,7 +513,7 @@ export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
   cib: Cib,
-  work: Work_,
+  work: SchedulerState,
 ): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
   if (input2.protocol >= unfencingProtocol) {
@@ -534,7 +538,7 @@ export function probesMayFindActive(input2: PlanInput): boolean {
 
 export function secureMigrations(
   steps: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   doubted: SortedSet<string>,
   awaitsProbes: boolean,
   protocol: number,

@@ -5,11 +5,11 @@ import { partialOps } from '../../src/core/partial.ts'
 import { type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { isActionEntry, showsFailure } from '../cluster/history-entries.ts'
 import { type Job, isProbe, nodeHistoryOf, outcomesOf } from '../cluster/outcomes.ts'
-import { type Deed, type Step, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
+import { type Step, type StepCommand, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { isUrgent, withoutTicket } from '../cluster/ticket-loss.ts'
 import type { Cib } from '../policy/cib.ts'
 import { statusDone, taskMonitor, taskStart } from '../policy/ocf.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 
 /**
  * Nothing acts on a resource's unknown state before its probe has answered.
@@ -24,7 +24,7 @@ import type { Work_ } from '../policy/state.ts'
 const file = 'spec/cluster/probes-first.mu'
 const { itemAt } = partialOps(file)
 
-const Passes$ = maker<Deed>('kind')
+const PseudoAction$ = maker<StepCommand>('kind')
 
 /**
  * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
@@ -34,7 +34,7 @@ const Passes$ = maker<Deed>('kind')
  */
 export function probesFirst(
   steps: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   likelyActive: boolean,
   unfencingWorks: boolean,
 ): SortedMap<number, Step> {
@@ -75,7 +75,7 @@ export function withoutAnsweredProbes(steps: SortedMap<number, Step>, cib: Cib):
       s.deed,
       it =>
         it.kind === 'Runs' && (isProbe(it.job) && isAnswered(it.job, it.host, cib))
-          ? alter(s, { deed: Passes$({ kind: 'Passes' }) })
+          ? alter(s, { deed: PseudoAction$({ kind: 'Passes' }) })
           : s,
     ),
   )

@@ -21,7 +21,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { isProbe } from '../cluster/outcomes.ts'
-import { type Deed, DeedShape, type Step } from '../cluster/steps.ts'
+import { type Step, type StepCommand, StepCommandShape } from '../cluster/steps.ts'
 import { taskStart } from '../policy/ocf.ts'
 
 /**
@@ -42,7 +42,7 @@ const { int } = partialOps(file)
  */
 export type StepIndex = Rec & {
   readonly followers: SortedMap<number, SortedSet<number>>
-  readonly flying: SortedMap<Deed, SortedSet<number>>
+  readonly flying: SortedMap<StepCommand, SortedSet<number>>
   readonly load: SortedMap<number, number>
   readonly fences: SortedSet<number>
   readonly releases: SortedSet<number>
@@ -54,7 +54,7 @@ export const StepIndexShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'followers', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'set', of: { kind: 'int' } } } },
-    { name: 'flying', shape: { kind: 'map', key: DeedShape, of: { kind: 'set', of: { kind: 'int' } } } },
+    { name: 'flying', shape: { kind: 'map', key: StepCommandShape, of: { kind: 'set', of: { kind: 'int' } } } },
     { name: 'load', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
     { name: 'fences', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'releases', shape: { kind: 'set', of: { kind: 'int' } } },
@@ -65,7 +65,7 @@ const StepIndex$ = maker<StepIndex>('followers', 'flying', 'load', 'fences', 're
 
 export const noSteps: StepIndex = StepIndex$({
   followers: emptyMap<number, SortedSet<number>>(),
-  flying: emptyMap<Deed, SortedSet<number>>(),
+  flying: emptyMap<StepCommand, SortedSet<number>>(),
   load: emptyMap<number, number>(),
   fences: emptySet<number>(),
   releases: emptySet<number>(),
@@ -82,7 +82,7 @@ export function indexOf(steps: SortedMap<number, Step>): StepIndex {
   }
   let index: StepIndex = StepIndex$({
     followers: mapValues(followers, all => toSet(all)),
-    flying: emptyMap<Deed, SortedSet<number>>(),
+    flying: emptyMap<StepCommand, SortedSet<number>>(),
     load: emptyMap<number, number>(),
     fences: setOf<number>(pairs(steps).filter(([id2, s2]) => s2.deed.kind === 'Fences').map(([id2, s2]) => id2)),
     releases: setOf<number>(pairs(steps).filter(([id3, s3]) => s3.deed.kind === 'Releases').map(([id3, s3]) => id3)),
@@ -98,7 +98,7 @@ export function indexOf(steps: SortedMap<number, Step>): StepIndex {
 /**
  * The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
  */
-export function windowOf(command: Deed): number | null {
+export function windowOf(command: StepCommand): number | null {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (isProbe(job) || job.task === taskStart) {
@@ -112,7 +112,7 @@ export function windowOf(command: Deed): number | null {
 
 export function withLoadChanged(
   load: SortedMap<number, number>,
-  command: Deed,
+  command: StepCommand,
   more: number,
 ): SortedMap<number, number> {
   if (windowOf(command) === null) {
@@ -124,7 +124,7 @@ export function withLoadChanged(
 }
 
 /** The index after a step has begun. */
-export function withBegun(index: StepIndex, id: number, command: Deed): StepIndex {
+export function withBegun(index: StepIndex, id: number, command: StepCommand): StepIndex {
   let index2: StepIndex = index
   if (command.kind === 'Runs') {
     index2 = alter(index2, {
@@ -146,8 +146,8 @@ export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex
   return StepIndex$({
     followers: dropKeys(index.followers, setOf<number>([id])),
     flying: size(others) === 0
-      ? dropKeys(index.flying, setOf<Deed>([command]))
-      : merge(index.flying, mapOf<Deed, SortedSet<number>>([[command, others]])),
+      ? dropKeys(index.flying, setOf<StepCommand>([command]))
+      : merge(index.flying, mapOf<StepCommand, SortedSet<number>>([[command, others]])),
     load: step.begun ? withLoadChanged(index.load, command, -1) : index.load,
     fences: without(index.fences, setOf<number>([id])),
     releases: without(index.releases, setOf<number>([id])),

@@ -40,12 +40,12 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
   type AwaitReset,
   AwaitResetShape,
+  type CallFenceAgent,
+  CallFenceAgentShape,
   type FencingOver,
   FencingOverShape,
   type ResetOver,
   ResetOverShape,
-  type Shoot,
-  ShootShape,
   selfReset,
 } from '../cluster/fencer.ts'
 import { type ActivationRefused, ActivationRefusedShape } from '../cluster/gate.ts'
@@ -711,7 +711,7 @@ function copyOfFencedIsOff(state: FencedIsOffState): Open<FencedIsOffState> {
 function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
   return match<string, Reaction<FencedIsOffWork>>(name)
     .with('start', () => () => {})
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
     .with('PoweredOff', () => (x, { body, at }) => onPoweredOffOfFencedIsOff(x, body as PoweredOff, at))
     .with('PoweredOn', () => (x, { body, at }) => onPoweredOn(x, body as PoweredOn, at))
     .with('Isolated', () => (x, { body, at }) => onIsolated(x, body as Isolated, at))
@@ -722,7 +722,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
+function onCallFenceAgent(x: FencedIsOffWork, { node: target }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
   if (!x.asked(0, !has(get(state.targets, node) ?? emptySet<NodeId>(), target))) return x.refuse(0)
@@ -851,7 +851,7 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   timers: [],
   receives: [],
   hears: [
-    ShootShape,
+    CallFenceAgentShape,
     PoweredOffShape,
     PoweredOnShape,
     IsolatedShape,

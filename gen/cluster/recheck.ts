@@ -5,11 +5,11 @@ import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
-import type { Deed, Step } from '../cluster/steps.ts'
-import type { Cib, Failures, NodeEntry } from '../policy/cib.ts'
-import { type Work_, allNamed } from '../policy/state.ts'
+import type { Step, StepCommand } from '../cluster/steps.ts'
+import type { Cib, FailCountEntry, NodeEntry } from '../policy/cib.ts'
+import { type SchedulerState, allNamed } from '../policy/state.ts'
 import { failCountOn, failureTimeoutOf, unexpiredFailCount } from '../policy/unpack/failures.ts'
-import { type Block, durationValue, emptyContext, merged } from '../policy/values.ts'
+import { type NameValueSet, durationValue, emptyContext, merged } from '../policy/values.ts'
 
 /**
  * When the passing of time alone causes a transition.
@@ -21,10 +21,10 @@ import { type Block, durationValue, emptyContext, merged } from '../policy/value
 const file = 'spec/cluster/recheck.mu'
 const { div, int, itemAt, mod, valueAt } = partialOps(file)
 
-const Forgives$ = maker<Deed>('kind', 'host', 'name')
+const ClearFailCount$ = maker<StepCommand>('kind', 'host', 'name')
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 
-export function setsFailureTimeout(blocks: List<Block>): boolean {
+export function setsFailureTimeout(blocks: List<NameValueSet>): boolean {
   return blocks.items.some(b => has(keysOf(b.values), 'failure-timeout'))
 }
 
@@ -68,7 +68,7 @@ export function lastFailures(node: NodeEntry): SortedMap<string, number> {
 }
 
 /** The next second in which the scheduler would find a failure expired. */
-export function nextExpiryIn(work: Work_): number | null {
+export function nextExpiryIn(work: SchedulerState): number | null {
   if (!failuresMayExpire(work.cib)) {
     return null
   }
@@ -102,8 +102,8 @@ export function nextExpiryIn(work: Work_): number | null {
  * Steps that clear the expired fail counts. The scheduler clears one only if an entry of the history is as old. But a failed migration has
  * no time, and a demotion may have removed the record of the failure.
  */
-export function overdueClearings(work: Work_): SortedMap<number, Step> {
-  let commands: List<Deed> = List.of<Deed>()
+export function overdueClearings(work: SchedulerState): SortedMap<number, Step> {
+  let commands: List<StepCommand> = List.of<StepCommand>()
   for (const h2 of indices(work.hosts).items.filter(
     h => size(itemAt(work.cib.nodes, h, '61:11').failures) !== 0 &&
       itemAt(work.hosts, h, '61:48').online &&
@@ -113,7 +113,7 @@ export function overdueClearings(work: Work_): SortedMap<number, Step> {
       const failed = new List<number>(allNamed(work, name2).items.filter(r => failCountOn(work, r, h2).count > 0))
       if (size(failed) !== 0 &&
         failed.items.every(r2 => unexpiredFailCount(work, r2, h2, failureTimeoutOf(work, r2)).count === 0)) {
-        commands = append(commands, Forgives$({ kind: 'Forgives', host: h2, name: name2 }))
+        commands = append(commands, ClearFailCount$({ kind: 'Forgives', host: h2, name: name2 }))
       }
     }
   }

@@ -24,7 +24,7 @@ import type { Cib, ResourceEntry } from '../policy/cib.ts'
 import { taskMonitor, taskPromote, taskStart, taskStop } from '../policy/ocf.ts'
 import type { Transition } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
-import type { Action, Resource, Task, Work_ } from '../policy/state.ts'
+import type { Action, Resource, SchedulerState, Task } from '../policy/state.ts'
 import { failureTimeoutOf, unexpiredFailCount } from '../policy/unpack/failures.ts'
 import { boolValue, emptyContext, merged } from '../policy/values.ts'
 
@@ -43,7 +43,7 @@ export type Intent = 'Local' | 'Elsewhere' | 'Nowhere'
 /**
  * The hint for one stop. `left` is the number of recoveries left on this node, or `None` if no counted failure caused the stop.
  */
-export type Notice = Rec & { readonly planned: Intent; readonly left: number | null }
+export type RecoveryHint = Rec & { readonly planned: Intent; readonly left: number | null }
 
 /** A resource operation in the graph. */
 export type Planned = Rec & { readonly resource: number; readonly host: number; readonly job: Job }
@@ -59,9 +59,10 @@ export const IntentShape: EnumShape = {
   cases: [{ name: 'Local', fields: [] }, { name: 'Elsewhere', fields: [] }, { name: 'Nowhere', fields: [] }],
 }
 
-export const NoticeShape: RecordShape = {
+export const RecoveryHintShape: RecordShape = {
   kind: 'record',
   name: 'Notice',
+  source: 'RecoveryHint',
   tag: false,
   fields: [{ name: 'planned', shape: IntentShape }, { name: 'left', shape: { kind: 'option', of: { kind: 'int' } } }],
 }
@@ -89,7 +90,7 @@ export const CauseShape: RecordShape = {
 }
 
 const Planned$ = maker<Planned>('resource', 'host', 'job')
-const Notice$ = maker<Notice>('planned', 'left')
+const RecoveryHint$ = maker<RecoveryHint>('planned', 'left')
 const Cause$ = maker<Cause>('resource', 'left', 'dependents')
 
 export function plannedIn(transition: Transition, task: Task, called: string): List<Planned> {
@@ -110,16 +111,16 @@ export function isReal(action: Action): boolean {
 /**
  * The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
  */
-export function recoveryHintsOn(transition: Transition, host: number): SortedMap<Job, Notice> {
+export function recoveryHintsOn(transition: Transition, host: number): SortedMap<Job, RecoveryHint> {
   const work = transition.work
   const stops = new List<Planned>(plannedIn(transition, 'Stop', taskStop).items.filter(s => s.host === host))
   if (size(stops) === 0) {
-    return emptyMap<Job, Notice>()
+    return emptyMap<Job, RecoveryHint>()
   }
   const starts = plannedIn(transition, 'Start', taskStart)
   const causes = causesOf(work, stops)
   const held = heldForRestart(work.cib, host)
-  let notices: SortedMap<Job, Notice> = emptyMap<Job, Notice>()
+  let notices: SortedMap<Job, RecoveryHint> = emptyMap<Job, RecoveryHint>()
   for (const stop of stops.items) {
     const planned: Intent = (has(held, stop.job.name) ? 'Local' : intentOf(starts, stop.job, host)) as Intent
     const tries = new List<number>(
@@ -131,7 +132,7 @@ export function recoveryHintsOn(transition: Transition, host: number): SortedMap
       ? null
       : planned === 'Local' ? min(tries, '50:76') : 0) as number | null
     const key = stop.job
-    notices = put(notices, key, Notice$({ planned, left }))
+    notices = put(notices, key, RecoveryHint$({ planned, left }))
   }
   return notices
 }
@@ -166,7 +167,7 @@ export function heldForRestart(cib: Cib, host: number): SortedSet<string> {
   return setOf<string>(held.items.map(e4 => itemAt(cib.resources, e4, '75:12').name))
 }
 
-export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
+export function causesOf(work: SchedulerState, stops: List<Planned>): List<Cause> {
   const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '84:20').entry))
   let causes: List<Cause> = List.of<Cause>()
   for (const stop of stops.items) {
@@ -180,7 +181,7 @@ export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
 }
 
 /** `migration-threshold` minus the fail count on this node, which includes the current failure. */
-export function recoveriesLeft(work: Work_, r: number, host: number): number | null {
+export function recoveriesLeft(work: SchedulerState, r: number, host: number): number | null {
   const resource = itemAt(work.resources, r, '97:18')
   const count = unexpiredFailCount(work, r, host, failureTimeoutOf(work, r)).count
   if (!resource.failed || count === 0) {
@@ -256,29 +257,29 @@ export function settlingStopsDue(
   transition: Transition,
   host: number,
   promised: SortedSet<Job>,
-): SortedMap<Job, Notice> {
+): SortedMap<Job, RecoveryHint> {
   if (size(promised) === 0) {
-    return emptyMap<Job, Notice>()
+    return emptyMap<Job, RecoveryHint>()
   }
   const starts = plannedIn(transition, 'Start', taskStart)
   const probes = new List<Planned>(
     plannedIn(transition, 'Monitor', taskMonitor).items.filter(p => p.host === host && isProbe(p.job)),
   )
   const held = heldForRestart(transition.work.cib, host)
-  return mapOf<Job, Notice>(
+  return mapOf<Job, RecoveryHint>(
     promised.items.filter(
       job => intentOf(starts, job, host) !== 'Local' &&
         !has(held, job.name) &&
         mayStop(transition.work, job, host) &&
         !probes.items.some(p2 => sameResource(p2.job, job))
-    ).map(job => [job, Notice$({ planned: intentOf(starts, job, host), left: 0 })] as const),
+    ).map(job => [job, RecoveryHint$({ planned: intentOf(starts, job, host), left: 0 })] as const),
   )
 }
 
 /**
  * Whether the resource is managed and inactive on the host, and the host is online, clean and not in maintenance.
  */
-export function mayStop(work: Work_, job: Job, host: number): boolean {
+export function mayStop(work: SchedulerState, job: Job, host: number): boolean {
   const node = itemAt(work.hosts, host, '163:14')
   const instances = new List<Resource>(
     work.resources.items.filter(r => r.name === job.name && (job.number === null || r.number === job.number)),
@@ -289,3 +290,7 @@ export function mayStop(work: Work_, job: Job, host: number): boolean {
     !work.options.maintenance &&
     instances.items.every(r2 => r2.managed && !has(toSet(r2.active), host))
 }
+
+// The serialised names, for programs that import them.
+export type Notice = RecoveryHint
+export const NoticeShape = RecoveryHintShape

@@ -22,12 +22,12 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
-import { type Report, booleanValue } from '../cluster/messages.ts'
-import { type Own, busy, nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
+import { type MemberStatus, booleanValue } from '../cluster/messages.ts'
+import { type NodeHistory, busy, nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
 import { activeIn } from '../cluster/peers.ts'
 import { type Step, hostOf, probedResource, withPredecessors, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History } from '../policy/cib.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 import { type Value, boolValue, emptyContext, merged, textValue } from '../policy/values.ts'
 
 /**
@@ -53,11 +53,11 @@ export function survivorMark(): Value {
   return alter(booleanValue(false), { text: '0' })
 }
 
-export function asSurvivor(own: Own): Own {
+export function asSurvivor(own: NodeHistory): NodeHistory {
   return withTransientValue(own, '#node-unfenced', survivorMark())
 }
 
-export function isSurvivor(own: Own): boolean {
+export function isSurvivor(own: NodeHistory): boolean {
   return textValue(merged(own.transient, emptyContext), '#node-unfenced', '') === '0'
 }
 
@@ -65,7 +65,7 @@ export function isSurvivor(own: Own): boolean {
  * The members that another member has seen fenced: with their present daemon, or with an earlier one since their last boot. A new daemon
  * reports that possibility by marking itself.
  */
-export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
+export function fencedSurvivors(reports: SortedMap<NodeId, MemberStatus>): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(reports).filter(
       ([n, report]) => !report.departed &&
@@ -83,7 +83,7 @@ export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<N
 /**
  * The restarted members of a quorate ring whose fencing may have been forgotten, because the daemons that saw it have restarted too.
  */
-export function doubtfulSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
+export function doubtfulSurvivors(reports: SortedMap<NodeId, MemberStatus>): SortedSet<NodeId> {
   const restarted = setOf<NodeId>(
     pairs(reports).filter(([n, report]) => isSurvivor(report.own) && !report.departed).map(([n, report]) => n),
   )
@@ -106,19 +106,19 @@ export function doubtfulSurvivors(reports: SortedMap<NodeId, Report>): SortedSet
 /**
  * Until it is unfenced, such a node has the attribute `#probe-first`. It becomes true if the node may also have been fenced.
  */
-export function withProbeFirst(own: Own, due: boolean): Own {
+export function withProbeFirst(own: NodeHistory, due: boolean): NodeHistory {
   return withTransientValue(own, '#probe-first', booleanValue(due))
 }
 
-export function withoutProbeFirst(own: Own): Own {
+export function withoutProbeFirst(own: NodeHistory): NodeHistory {
   return withTransientValue(own, '#probe-first', null)
 }
 
-export function isResetUnproven(own: Own): boolean {
+export function isResetUnproven(own: NodeHistory): boolean {
   return has(merged(own.transient, emptyContext), '#probe-first')
 }
 
-export function mustProbeFirst(own: Own): boolean {
+export function mustProbeFirst(own: NodeHistory): boolean {
   return boolValue(merged(own.transient, emptyContext), '#probe-first', false)
 }
 
@@ -159,7 +159,7 @@ export function mayRunResources(cib: Cib, h: number): boolean {
 /**
  * A ring without quorum cannot know whether the others have fenced it. Its nodes probe and stop their resources without unfencing.
  */
-export function unfencingOnlyWithQuorum(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+export function unfencingOnlyWithQuorum(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy === 'Ignore') {
     return steps
   }

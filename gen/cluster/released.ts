@@ -2,9 +2,9 @@
 
 import type { List, SortedMap } from '../../src/core/value.ts'
 import { type Step, withoutUnsafeRecoveries } from '../cluster/steps.ts'
-import type { Outcome } from '../policy/cib.ts'
+import type { OpHistoryEntry } from '../policy/cib.ts'
 import { statusPending, taskMonitor, taskStop } from '../policy/ocf.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 
 /**
  * Released names of the library that Muster itself does not use. spec/aliases.txt offers them in their former modules.
@@ -49,14 +49,14 @@ export const timelyExpiryProtocol: number = 8
 
 export function withoutDoubtfulStarts(
   steps: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   demoting: boolean = false,
 ): SortedMap<number, Step> {
   return work.options.policy === 'DemoteAll' && !demoting ? steps : withoutUnsafeRecoveries(steps, work)
 }
 
 /** Whether a stop is pending after a failed probe. No result has then shown that the resource runs there. */
-export function isPrecaution(outcomes: List<Outcome>): boolean {
+export function isPrecaution(outcomes: List<OpHistoryEntry>): boolean {
   return outcomes.items.some(o => o.latest && o.task === taskMonitor && o.interval === 0) &&
     outcomes.items.some(o2 => o2.task === taskStop && o2.status === statusPending)
 }

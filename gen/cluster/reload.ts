@@ -2,8 +2,8 @@
 
 import { emptySet, size, subset } from '../../src/core/ops.ts'
 import { List, type SortedSet } from '../../src/core/value.ts'
-import { type Job, type Own, awaitsComparison, failureComparisonFor, jobFor } from '../cluster/outcomes.ts'
-import type { Change } from '../policy/cib.ts'
+import { type Job, type NodeHistory, awaitsComparison, failureComparisonFor, jobFor } from '../cluster/outcomes.ts'
+import type { ParameterChange } from '../policy/cib.ts'
 import { taskCompare } from '../policy/ocf.ts'
 
 /**
@@ -19,7 +19,11 @@ import { taskCompare } from '../policy/ocf.ts'
  * The result of a comparison. `differing` names the parameters whose values differ, and `reloadable` those that the agent can reload.
  * `ofStart`: the start operation sets one of them itself, so a reload would not apply it.
  */
-export function parameterChange(differing: SortedSet<string>, ofStart: boolean, reloadable: SortedSet<string>): Change {
+export function parameterChange(
+  differing: SortedSet<string>,
+  ofStart: boolean,
+  reloadable: SortedSet<string>,
+): ParameterChange {
   return size(differing) === 0 ? 'Same' : subset(differing, reloadable) && !ofStart ? 'Reloadable' : 'Restarting'
 }
 
@@ -27,7 +31,7 @@ export function parameterChange(differing: SortedSet<string>, ofStart: boolean, 
  * The comparisons that are due on a node, at most one for each resource. The parameters of the last failure are compared too, because
  * the scheduler clears a fail count if they have changed. `FailureChangedBack` (cluster/models/ordinary-day) checks that.
  */
-export function comparisonsDue(own: Own): List<Job> {
+export function comparisonsDue(own: NodeHistory): List<Job> {
   return new List<Job>(
     own.histories.items.filter(
       h => h.changedSinceStart === 'Unrecorded' || h.outcomes.items.some(o => awaitsComparison(o))

@@ -19,8 +19,8 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { afterCleanup } from '../cluster/cleanup.ts'
 import {
-  type Noticed,
-  NoticedShape,
+  type HintSupplied,
+  HintSuppliedShape,
   type PromisesChanged,
   PromisesChangedShape,
   type SettlingOrdered,
@@ -46,8 +46,8 @@ import {
 import {
   type Job,
   JobShape,
-  type Own,
-  OwnShape,
+  type NodeHistory,
+  NodeHistoryShape,
   emptyHistory,
   mustRecord,
   withAgentResult,
@@ -61,19 +61,19 @@ import {
 } from '../cluster/outcomes.ts'
 import { activeIn } from '../cluster/peers.ts'
 import {
-  type Account,
-  type Direct,
-  DirectShape,
-  type Enquire,
-  EnquireShape,
-  type Render,
-  RenderShape,
+  type RemoteCommand,
+  RemoteCommandShape,
+  type RemoteReport,
+  type RemoteSession,
+  RemoteSessionShape,
+  type RequestState,
+  RequestStateShape,
   type RestartsPromised,
   RestartsPromisedShape,
+  type SendReport,
+  SendReportShape,
   type SettleStop,
   SettleStopShape,
-  type Tenure,
-  TenureShape,
 } from '../cluster/remote-messages.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 import { $hashes } from '../hashes.ts'
@@ -94,21 +94,28 @@ import { type Attached, AttachedShape, type Detached, DetachedShape } from '../s
 const file = 'spec/cluster/remote-executor.mu'
 
 /** From the runtime: shut down, once the cluster has moved the resources away. */
-export type Resign = Rec & { readonly kind: 'Resign' }
+export type ShutDownSatellite = Rec & { readonly kind: 'Resign' }
 
 /** To the runtime, at startup. It answers with `Inherited`. */
 export type RemoteStarted = Rec & { readonly kind: 'RemoteStarted' }
 
 /** To the runtime, before `Execute`: the agent's parameters for an operation. */
-export type Supplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
+export type ParametersSupplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
 
-export const ResignShape: RecordShape = { kind: 'record', name: 'Resign', tag: true, fields: [] }
+export const ShutDownSatelliteShape: RecordShape = {
+  kind: 'record',
+  name: 'Resign',
+  source: 'ShutDownSatellite',
+  tag: true,
+  fields: [],
+}
 
 export const RemoteStartedShape: RecordShape = { kind: 'record', name: 'RemoteStarted', tag: true, fields: [] }
 
-export const SuppliedShape: RecordShape = {
+export const ParametersSuppliedShape: RecordShape = {
   kind: 'record',
   name: 'Supplied',
+  source: 'ParametersSupplied',
   tag: true,
   fields: [{ name: 'job', shape: JobShape }, { name: 'call', shape: { kind: 'text' } }],
 }
@@ -118,19 +125,19 @@ const escalation$ = maker<Named>('kind')
 const RemoteStarted$ = maker<RemoteStarted>('kind')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
 const RestartsPromised$ = maker<RestartsPromised>('kind', 'session', 'stops')
-const WholeState$ = maker<Account>('kind', 'own')
-const Supplied$ = maker<Supplied>('kind', 'job', 'call')
-const Noticed$ = maker<Noticed>('kind', 'job', 'notice')
+const WholeState$ = maker<RemoteReport>('kind', 'own')
+const ParametersSupplied$ = maker<ParametersSupplied>('kind', 'job', 'call')
+const HintSupplied$ = maker<HintSupplied>('kind', 'job', 'notice')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
 const FencedAlive$ = maker<FencedAlive>('kind')
 const SettlingOrdered$ = maker<SettlingOrdered>('kind', 'job', 'notice')
-const JobResult$ = maker<Account>('kind', 'job', 'ending')
-const ShutdownWanted$ = maker<Account>('kind')
-const Render$ = maker<Render>('kind', 'tenure', 'account')
+const JobResult$ = maker<RemoteReport>('kind', 'job', 'ending')
+const ShutdownWanted$ = maker<RemoteReport>('kind')
+const SendReport$ = maker<SendReport>('kind', 'tenure', 'account')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 
-export function isLater(one: Tenure, other: Tenure | null): boolean {
+export function isLater(one: RemoteSession, other: RemoteSession | null): boolean {
   if (other !== null) return same(one.ring, other.ring) ? one.serial > other.serial : one.ring.seq > other.ring.seq
   return true
 }
@@ -149,19 +156,19 @@ export interface RemoteExecutorState {
   /** For each resource, the revision at which its parameters last changed, as of the last `RequestState`. */
   readonly definitions: SortedMap<string, Revision>
   /** The current parent. */
-  readonly master: NodeId | null
+  /** currentParent */ readonly master: NodeId | null
   /** The latest session with that parent. */
-  readonly tenure: Tenure | null
+  /** session */ readonly tenure: RemoteSession | null
   /** That session is still valid. */
-  readonly holds: boolean
+  /** sessionValid */ readonly holds: boolean
   /** This satellite's resource history. */
-  readonly own: Own
+  readonly own: NodeHistory
   /** `start-failure-is-fatal`, as of the last `BeginJob`. */
   readonly fatal: boolean
   /** The `promised` of its `Executor`. */
   readonly promisedStops: SortedSet<Job>
   /** The satellite has asked to shut down. */
-  readonly resigning: boolean
+  /** shuttingDown */ readonly resigning: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -213,11 +220,11 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .with('Attached', () => (x, { body }) => onAttached(x, body as Attached))
     .with('Detached', () => x => onDetached(x))
     .with('Enquire', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
-      .with('Working', () => (x, { body, from }) => onEnquire(x, body as Enquire, from))
+      .with('Working', () => (x, { body, from }) => onRequestState(x, body as RequestState, from))
       .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
     .with('Direct', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
-      .with('Working', () => (x, { body, from }) => onDirect(x, body as Direct, from))
+      .with('Working', () => (x, { body, from }) => onRemoteCommand(x, body as RemoteCommand, from))
       .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
     .with('PromisesChanged', () => (x, { body }) => onPromisesChanged(x, body as PromisesChanged))
@@ -227,7 +234,7 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
       .exhaustive())
     .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('Resign', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
-      .with('Working', () => x => onResign(x))
+      .with('Working', () => x => onShutDownSatellite(x))
       .with('Dismissed', () => ignoring('the daemon is already exiting'))
       .exhaustive())
     .with('parting', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
@@ -270,7 +277,7 @@ function onDetached(x: RemoteExecutorWork): void {
   state.holds = x.wrote(9, false)
 }
 
-function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
+function onRequestState(x: RemoteExecutorWork, { tenure: next, defined }: RequestState, peer: NodeId): void {
   const { state } = x
   if (!x.asked(10, state.master === peer)) return x.refuse(10) // the peer is not the current parent
   if (!x.asked(11, isLater(next, state.tenure))) return x.refuse(11) // the request is from an earlier session
@@ -287,16 +294,20 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
+function onRemoteCommand(
+  x: RemoteExecutorWork,
+  { tenure: theirs, directive, notice, call }: RemoteCommand,
+  peer: NodeId,
+): void {
   const { state } = x
   if (!x.asked(17, isCurrent(x, theirs, peer))) return x.refuse(17) // the command is not from the current session
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
     state.fatal = x.wrote(18, now)
     state.own = x.wrote(19, withPendingOperation(state.own, job))
-    x.emit(Supplied$({ kind: 'Supplied', job, call }))
+    x.emit(ParametersSupplied$({ kind: 'Supplied', job, call }))
     if (notice !== null) {
-      x.emit(Noticed$({ kind: 'Noticed', job, notice }))
+      x.emit(HintSupplied$({ kind: 'Noticed', job, notice }))
     } else {
       x.ignore('the operation is not a stop')
     }
@@ -348,7 +359,7 @@ function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-function onResign(x: RemoteExecutorWork): void {
+function onShutDownSatellite(x: RemoteExecutorWork): void {
   const { config, state } = x
   state.resigning = x.wrote(32, true)
   state.own = x.wrote(33, withTransientValue(state.own, 'shutdown', booleanValue(true)))
@@ -371,13 +382,13 @@ function onEscalation(x: RemoteExecutorWork): void {
 }
 
 /** Sends a report to the parent, if there is a valid session. */
-function sendReport(x: RemoteExecutorWork, report: Account): void {
+function sendReport(x: RemoteExecutorWork, report: RemoteReport): void {
   const { self, state } = x
   if (!x.asked(0, state.tenure !== null)) return // the next session begins with a full report
   const t = state.tenure
   if (t !== null) {
     if (!x.asked(1, state.holds)) return // the next session begins with a full report
-    x.send(Render$({ kind: 'Render', tenure: t, account: report }), state.master ?? self)
+    x.send(SendReport$({ kind: 'Render', tenure: t, account: report }), state.master ?? self)
   } else {}
 }
 
@@ -396,7 +407,7 @@ function leave(x: RemoteExecutorWork): void {
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-function isCurrent({ state }: RemoteExecutorReading, theirs: Tenure, peer: NodeId): boolean {
+function isCurrent({ state }: RemoteExecutorReading, theirs: RemoteSession, peer: NodeId): boolean {
   return state.holds && state.master === peer && same(state.tenure, theirs)
 }
 
@@ -453,13 +464,13 @@ const sites: readonly Site[] = [
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
   state: [
     { name: 'definitions', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape }, durable: true },
-    { name: 'master', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
-    { name: 'tenure', shape: { kind: 'option', of: TenureShape }, durable: false },
-    { name: 'holds', shape: { kind: 'bool' }, durable: false },
-    { name: 'own', shape: OwnShape, durable: false },
+    { name: 'master', source: 'currentParent', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
+    { name: 'tenure', source: 'session', shape: { kind: 'option', of: RemoteSessionShape }, durable: false },
+    { name: 'holds', source: 'sessionValid', shape: { kind: 'bool' }, durable: false },
+    { name: 'own', shape: NodeHistoryShape, durable: false },
     { name: 'fatal', shape: { kind: 'bool' }, durable: false },
     { name: 'promisedStops', shape: { kind: 'set', of: JobShape }, durable: false },
-    { name: 'resigning', shape: { kind: 'bool' }, durable: false },
+    { name: 'resigning', source: 'shuttingDown', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
   react,
@@ -467,17 +478,17 @@ const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
 }
 
 export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, {
-  hears: Inherited | Attached | Detached | PromisesChanged | Finished | Resign,
+  hears: Inherited | Attached | Detached | PromisesChanged | Finished | ShutDownSatellite,
   emits: ShutdownEscalated
     | Drain
     | RemoteStarted
     | Execute
-    | Supplied
-    | Noticed
+    | ParametersSupplied
+    | HintSupplied
     | CancelRecurring
     | FencedAlive
     | SettlingOrdered,
-  messages: Enquire | Direct | SettleStop | Render | RestartsPromised,
+  messages: RequestState | RemoteCommand | SettleStop | SendReport | RestartsPromised,
 }> = {
   kind: 'machine',
   name: 'RemoteExecutor',
@@ -490,16 +501,16 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
     { kind: 'record', name: 'parting', tag: true, fields: [] },
     { kind: 'record', name: 'escalation', tag: true, fields: [] },
   ],
-  receives: [EnquireShape, DirectShape, SettleStopShape],
-  hears: [InheritedShape, AttachedShape, DetachedShape, PromisesChangedShape, FinishedShape, ResignShape],
-  sends: [RenderShape, RestartsPromisedShape],
+  receives: [RequestStateShape, RemoteCommandShape, SettleStopShape],
+  hears: [InheritedShape, AttachedShape, DetachedShape, PromisesChangedShape, FinishedShape, ShutDownSatelliteShape],
+  sends: [SendReportShape, RestartsPromisedShape],
   emits: [
     ShutdownEscalatedShape,
     DrainShape,
     RemoteStartedShape,
     ExecuteShape,
-    SuppliedShape,
-    NoticedShape,
+    ParametersSuppliedShape,
+    HintSuppliedShape,
     CancelRecurringShape,
     FencedAliveShape,
     SettlingOrderedShape,
@@ -511,3 +522,9 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Resign = ShutDownSatellite
+export const ResignShape = ShutDownSatelliteShape
+export type Supplied = ParametersSupplied
+export const SuppliedShape = ParametersSuppliedShape

@@ -23,7 +23,7 @@ import { type Step, probedResource, taskOf, withSuccessors } from '../cluster/st
 import type { Cib, Constraint } from '../policy/cib.ts'
 import { taskNotify } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
-import { type Work_, topOf, unknown_ } from '../policy/state.ts'
+import { type SchedulerState, topOf, unknown_ } from '../policy/state.ts'
 
 /**
  * Restricts a transition while satellites are in their grace period, the time that they have to reconnect before they are fenced.
@@ -58,7 +58,7 @@ export function asLastReported(given2: Cib, hosts: SortedSet<number>): Cib {
  */
 export function independentOf(
   given2: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   hosts: SortedSet<number>,
 ): SortedMap<number, Step> {
   const free = unrelatedTo(work, hosts)
@@ -135,7 +135,7 @@ export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<
 /**
  * The resources that are banned from all these hosts, and that no chain of colocations or orderings links to one that is not.
  */
-export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<string> {
+export function unrelatedTo(work: SchedulerState, hosts: SortedSet<number>): SortedSet<string> {
   const cib = work.cib
   const configured = new List<number>(work.top.items.filter(r => !itemAt(work.resources, r, '59:51').removed))
   let apart: SortedSet<number> = setOf<number>(
@@ -163,7 +163,7 @@ export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<st
 }
 
 /** Whether the configuration alone keeps resource `r` off host `h`, whatever the status. */
-export function isBarred(work: Work_, r: number, h: number): boolean {
+export function isBarred(work: SchedulerState, r: number, h: number): boolean {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '72:18')

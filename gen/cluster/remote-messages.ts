@@ -3,8 +3,15 @@
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import type { Rec, SortedMap, SortedSet } from '../../src/core/value.ts'
 import { type CleanupRequest, CleanupRequestShape } from '../cluster/cleanup.ts'
-import { type Ending, EndingShape, type Job, JobShape, type Own, OwnShape } from '../cluster/outcomes.ts'
-import { type Notice, NoticeShape } from '../cluster/recovery.ts'
+import {
+  type AgentResult,
+  AgentResultShape,
+  type Job,
+  JobShape,
+  type NodeHistory,
+  NodeHistoryShape,
+} from '../cluster/outcomes.ts'
+import { type RecoveryHint, RecoveryHintShape } from '../cluster/recovery.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 import { type Ring, RingShape } from '../totem/types.ts'
 
@@ -16,7 +23,7 @@ import { type Ring, RingShape } from '../totem/types.ts'
  * Identifies a session with a satellite, over one connection and on one ring. Serial numbers are assigned in the ring's total order,
  * so a later session has a higher one.
  */
-export type Tenure = Rec & { readonly ring: Ring; readonly serial: number }
+export type RemoteSession = Rec & { readonly ring: Ring; readonly serial: number }
 
 /** A command from the controller to a satellite. */
 export type Directive =
@@ -31,18 +38,18 @@ export type Directive =
 /**
  * A report from a satellite. The first of each session is `WholeState`; results and a shutdown request may follow.
  */
-export type Account =
-  | Rec & { readonly kind: 'WholeState'; readonly own: Own }
-  | Rec & { readonly kind: 'JobResult'; readonly job: Job; readonly ending: Ending }
+export type RemoteReport =
+  | Rec & { readonly kind: 'WholeState'; readonly own: NodeHistory }
+  | Rec & { readonly kind: 'JobResult'; readonly job: Job; readonly ending: AgentResult }
   | Rec & { readonly kind: 'ShutdownWanted' }
 
 /**
  * To a satellite: starts a session, and asks for its state. `defined` gives the revision at which each resource's parameters last
  * changed.
  */
-export type Enquire = Rec & {
+export type RequestState = Rec & {
   readonly kind: 'Enquire'
-  readonly tenure: Tenure
+  /** session */ readonly tenure: RemoteSession
   readonly defined: SortedMap<string, Revision>
 }
 
@@ -50,16 +57,20 @@ export type Enquire = Rec & {
  * To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, which the runtime
  * encrypts so that traces reveal no secrets.
  */
-export type Direct = Rec & {
+export type RemoteCommand = Rec & {
   readonly kind: 'Direct'
-  readonly tenure: Tenure
+  /** session */ readonly tenure: RemoteSession
   readonly directive: Directive
-  readonly notice: Notice | null
+  readonly notice: RecoveryHint | null
   readonly call: string
 }
 
 /** To the parent: a report. */
-export type Render = Rec & { readonly kind: 'Render'; readonly tenure: Tenure; readonly account: Account }
+export type SendReport = Rec & {
+  readonly kind: 'Render'
+  /** session */ readonly tenure: RemoteSession
+  /** report */ readonly account: RemoteReport
+}
 
 /**
  * To the parent, before a `WholeState` and at each change: the stops that have announced a restart to an agent that asks for settling
@@ -67,20 +78,21 @@ export type Render = Rec & { readonly kind: 'Render'; readonly tenure: Tenure; r
  */
 export type RestartsPromised = Rec & {
   readonly kind: 'RestartsPromised'
-  readonly session: Tenure
+  readonly session: RemoteSession
   readonly stops: SortedSet<Job>
 }
 
 export type SettleStop = Rec & {
   readonly kind: 'SettleStop'
-  readonly session: Tenure
+  readonly session: RemoteSession
   readonly job: Job
-  readonly notice: Notice
+  readonly notice: RecoveryHint
 }
 
-export const TenureShape: RecordShape = {
+export const RemoteSessionShape: RecordShape = {
   kind: 'record',
   name: 'Tenure',
+  source: 'RemoteSession',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'serial', shape: { kind: 'int' } }],
 }
@@ -98,8 +110,8 @@ export const DirectiveShape: EnumShape = {
       ],
     },
     { name: 'CancelJob', fields: [{ name: 'job', shape: JobShape }] },
-    { name: 'ForgiveFailures', fields: [{ name: 'name', shape: { kind: 'text' } }] },
-    { name: 'ForgetHistory', fields: [{ name: 'name', shape: { kind: 'text' } }] },
+    { name: 'ForgiveFailures', source: 'ResetFailCounts', fields: [{ name: 'name', shape: { kind: 'text' } }] },
+    { name: 'ForgetHistory', source: 'DropHistory', fields: [{ name: 'name', shape: { kind: 'text' } }] },
     {
       name: 'ApplyCleanup',
       fields: [
@@ -112,50 +124,57 @@ export const DirectiveShape: EnumShape = {
   ],
 }
 
-export const AccountShape: EnumShape = {
+export const RemoteReportShape: EnumShape = {
   kind: 'enum',
   name: 'Account',
+  source: 'RemoteReport',
   cases: [
-    { name: 'WholeState', fields: [{ name: 'own', shape: OwnShape }] },
-    { name: 'JobResult', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
+    { name: 'WholeState', fields: [{ name: 'own', shape: NodeHistoryShape }] },
+    { name: 'JobResult', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }] },
     { name: 'ShutdownWanted', fields: [] },
   ],
 }
 
-export const EnquireShape: RecordShape = {
+export const RequestStateShape: RecordShape = {
   kind: 'record',
   name: 'Enquire',
+  source: 'RequestState',
   tag: true,
   fields: [
-    { name: 'tenure', shape: TenureShape },
+    { name: 'tenure', source: 'session', shape: RemoteSessionShape },
     { name: 'defined', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape } },
   ],
 }
 
-export const DirectShape: RecordShape = {
+export const RemoteCommandShape: RecordShape = {
   kind: 'record',
   name: 'Direct',
+  source: 'RemoteCommand',
   tag: true,
   fields: [
-    { name: 'tenure', shape: TenureShape },
+    { name: 'tenure', source: 'session', shape: RemoteSessionShape },
     { name: 'directive', shape: DirectiveShape },
-    { name: 'notice', shape: { kind: 'option', of: NoticeShape } },
+    { name: 'notice', shape: { kind: 'option', of: RecoveryHintShape } },
     { name: 'call', shape: { kind: 'text' } },
   ],
 }
 
-export const RenderShape: RecordShape = {
+export const SendReportShape: RecordShape = {
   kind: 'record',
   name: 'Render',
+  source: 'SendReport',
   tag: true,
-  fields: [{ name: 'tenure', shape: TenureShape }, { name: 'account', shape: AccountShape }],
+  fields: [
+    { name: 'tenure', source: 'session', shape: RemoteSessionShape },
+    { name: 'account', source: 'report', shape: RemoteReportShape },
+  ],
 }
 
 export const RestartsPromisedShape: RecordShape = {
   kind: 'record',
   name: 'RestartsPromised',
   tag: true,
-  fields: [{ name: 'session', shape: TenureShape }, { name: 'stops', shape: { kind: 'set', of: JobShape } }],
+  fields: [{ name: 'session', shape: RemoteSessionShape }, { name: 'stops', shape: { kind: 'set', of: JobShape } }],
 }
 
 export const SettleStopShape: RecordShape = {
@@ -163,8 +182,20 @@ export const SettleStopShape: RecordShape = {
   name: 'SettleStop',
   tag: true,
   fields: [
-    { name: 'session', shape: TenureShape },
+    { name: 'session', shape: RemoteSessionShape },
     { name: 'job', shape: JobShape },
-    { name: 'notice', shape: NoticeShape },
+    { name: 'notice', shape: RecoveryHintShape },
   ],
 }
+
+// The serialised names, for programs that import them.
+export type Tenure = RemoteSession
+export const TenureShape = RemoteSessionShape
+export type Account = RemoteReport
+export const AccountShape = RemoteReportShape
+export type Enquire = RequestState
+export const EnquireShape = RequestStateShape
+export type Direct = RemoteCommand
+export const DirectShape = RemoteCommandShape
+export type Render = SendReport
+export const RenderShape = SendReportShape

@@ -39,25 +39,21 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
-  type Shoot,
-  ShootShape,
-  type Shot,
-  ShotShape,
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
   type SwitchedOffLate,
   SwitchedOffLateShape,
 } from '../cluster/fencer.ts'
 import {
-  type AllKnowSatellites,
-  AllKnowSatellitesShape,
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  type Directed,
-  DirectedShape,
-  type Expecting,
-  ExpectingShape,
+  type CommandSatellite,
+  CommandSatelliteShape,
+  type ControllerMessage,
   type FallbackBegun,
   FallbackBegunShape,
   type FencingNeeded,
@@ -72,36 +68,40 @@ import {
   RemoteFoundShape,
   type RemoteLost,
   RemoteLostShape,
-  type RemoteRan,
-  RemoteRanShape,
-  type RemoteRetires,
-  RemoteRetiresShape,
+  type RemoteResult,
+  RemoteResultShape,
+  type RemoteShutdownRequested,
+  RemoteShutdownRequestedShape,
   type RemotesSeen,
   RemotesSeenShape,
   type RemotesSettled,
   RemotesSettledShape,
+  type SatellitesExpected,
+  SatellitesExpectedShape,
+  type SatellitesSupported,
+  SatellitesSupportedShape,
   type Synchronized,
   SynchronizedShape,
   satellitesOf,
 } from '../cluster/messages.ts'
 import { type Job, JobShape } from '../cluster/outcomes.ts'
-import { type Notice, NoticeShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
+import { type RecoveryHint, RecoveryHintShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
 import {
-  type Account,
-  type Direct,
-  DirectShape,
   type Directive,
   DirectiveShape,
-  type Enquire,
-  EnquireShape,
-  type Render,
-  RenderShape,
+  type RemoteCommand,
+  RemoteCommandShape,
+  type RemoteReport,
+  type RemoteSession,
+  RemoteSessionShape,
+  type RequestState,
+  RequestStateShape,
   type RestartsPromised,
   RestartsPromisedShape,
+  type SendReport,
+  SendReportShape,
   type SettleStop,
   SettleStopShape,
-  type Tenure,
-  TenureShape,
 } from '../cluster/remote-messages.ts'
 import { type CibLoaded, CibLoadedShape, type SaveCib, SaveCibShape } from '../cluster/replication.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
@@ -153,17 +153,17 @@ const { delay, int, min, valueAt } = partialOps(file)
 export type Prepare = Rec & {
   readonly kind: 'Prepare'
   readonly satellite: NodeId
-  readonly tenure: Tenure
+  /** session */ readonly tenure: RemoteSession
   readonly directive: Directive
-  readonly notice: Notice | null
+  readonly notice: RecoveryHint | null
 }
 
 export type Prepared = Rec & {
   readonly kind: 'Prepared'
   readonly satellite: NodeId
-  readonly tenure: Tenure
+  /** session */ readonly tenure: RemoteSession
   readonly directive: Directive
-  readonly notice: Notice | null
+  readonly notice: RecoveryHint | null
   readonly call: string
 }
 
@@ -173,7 +173,7 @@ export type GraceExpired = Rec & { readonly kind: 'GraceExpired'; readonly satel
 /**
  * A satellite's current session: its parent, the session's serial number, and whether its whole state has been delivered.
  */
-export type Liaison = Rec & { readonly parent: NodeId; readonly serial: number; readonly reported: boolean }
+export type RemoteSessionState = Rec & { readonly parent: NodeId; readonly serial: number; readonly reported: boolean }
 
 export const PrepareShape: RecordShape = {
   kind: 'record',
@@ -181,9 +181,9 @@ export const PrepareShape: RecordShape = {
   tag: true,
   fields: [
     { name: 'satellite', shape: { kind: 'node' } },
-    { name: 'tenure', shape: TenureShape },
+    { name: 'tenure', source: 'session', shape: RemoteSessionShape },
     { name: 'directive', shape: DirectiveShape },
-    { name: 'notice', shape: { kind: 'option', of: NoticeShape } },
+    { name: 'notice', shape: { kind: 'option', of: RecoveryHintShape } },
   ],
 }
 
@@ -193,9 +193,9 @@ export const PreparedShape: RecordShape = {
   tag: true,
   fields: [
     { name: 'satellite', shape: { kind: 'node' } },
-    { name: 'tenure', shape: TenureShape },
+    { name: 'tenure', source: 'session', shape: RemoteSessionShape },
     { name: 'directive', shape: DirectiveShape },
-    { name: 'notice', shape: { kind: 'option', of: NoticeShape } },
+    { name: 'notice', shape: { kind: 'option', of: RecoveryHintShape } },
     { name: 'call', shape: { kind: 'text' } },
   ],
 }
@@ -207,9 +207,10 @@ export const GraceExpiredShape: RecordShape = {
   fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-export const LiaisonShape: RecordShape = {
+export const RemoteSessionStateShape: RecordShape = {
   kind: 'record',
   name: 'Liaison',
+  source: 'RemoteSessionState',
   tag: false,
   fields: [
     { name: 'parent', shape: { kind: 'node' } },
@@ -218,33 +219,33 @@ export const LiaisonShape: RecordShape = {
   ],
 }
 
-const patience$ = maker<Named>('kind')
-const lull$ = maker<Named>('kind')
-const suspicion$ = maker<Named>('kind')
+const gracePeriod$ = maker<Named>('kind')
+const resumeDelay$ = maker<Named>('kind')
+const switchOffExpiry$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
-const CallsInFlight$ = maker<CibWord>('kind', 'ring', 'satellites')
+const CallsInFlight$ = maker<ControllerMessage>('kind', 'ring', 'satellites')
 const Announce$ = maker<Announce>('kind', 'word')
-const Misses$ = maker<CibWord>('kind', 'ring', 'satellites', 'vetted')
-const AllKnowSatellites$ = maker<AllKnowSatellites>('kind')
-const Relays$ = maker<CibWord>('kind', 'satellite', 'tenure', 'account')
+const OverdueSatellites$ = maker<ControllerMessage>('kind', 'ring', 'satellites', 'vetted')
+const SatellitesSupported$ = maker<SatellitesSupported>('kind')
+const RelayedReport$ = maker<ControllerMessage>('kind', 'satellite', 'tenure', 'account')
 const GraceExpired$ = maker<GraceExpired>('kind', 'satellites')
-const RebootOver$ = maker<CibWord>('kind', 'node')
-const GoesOn$ = maker<CibWord>('kind', 'ring')
-const GivesUp$ = maker<CibWord>('kind', 'ring', 'satellites')
-const Tenure$ = maker<Tenure>('ring', 'serial')
+const RebootOver$ = maker<ControllerMessage>('kind', 'node')
+const ResumeWithoutSatellites$ = maker<ControllerMessage>('kind', 'ring')
+const GracePeriodOver$ = maker<ControllerMessage>('kind', 'ring', 'satellites')
+const RemoteSession$ = maker<RemoteSession>('ring', 'serial')
 const SettleStop$ = maker<SettleStop>('kind', 'session', 'job', 'notice')
 const Dismiss$ = maker<Directive>('kind')
 const Prepare$ = maker<Prepare>('kind', 'satellite', 'tenure', 'directive', 'notice')
-const Direct$ = maker<Direct>('kind', 'tenure', 'directive', 'notice', 'call')
-const Connects$ = maker<CibWord>('kind', 'ring', 'gained', 'broken')
-const Liaison$ = maker<Liaison>('parent', 'serial', 'reported')
-const Enquire$ = maker<Enquire>('kind', 'tenure', 'defined')
+const RemoteCommand$ = maker<RemoteCommand>('kind', 'tenure', 'directive', 'notice', 'call')
+const ConnectionChanges$ = maker<ControllerMessage>('kind', 'ring', 'gained', 'broken')
+const RemoteSessionState$ = maker<RemoteSessionState>('parent', 'serial', 'reported')
+const RequestState$ = maker<RequestState>('kind', 'tenure', 'defined')
 const RemoteLost$ = maker<RemoteLost>('kind', 'node')
 const RemoteFound$ = maker<RemoteFound>('kind', 'node', 'own')
-const RemoteRan$ = maker<RemoteRan>('kind', 'node', 'job', 'ending')
-const RemoteRetires$ = maker<RemoteRetires>('kind', 'node')
+const RemoteResult$ = maker<RemoteResult>('kind', 'node', 'job', 'ending')
+const RemoteShutdownRequested$ = maker<RemoteShutdownRequested>('kind', 'node')
 const RemotesSeen$ = maker<RemotesSeen>('kind', 'nodes')
-const Noted$ = maker<CibWord>('kind', 'ring')
+const StoredAck$ = maker<ControllerMessage>('kind', 'ring')
 const Proceed$ = maker<Proceed>('kind', 'without')
 
 export type RemoteNodesPhase = 'Dormant' | 'Tracking'
@@ -297,7 +298,7 @@ export interface RemoteNodesState {
   /** The number of `ConnectionChanges` delivered on this ring, which numbers the sessions. */
   readonly serial: number
   /** The current session of each satellite that has one. */
-  readonly liaisons: SortedMap<NodeId, Liaison>
+  /** remoteSessions */ readonly liaisons: SortedMap<NodeId, RemoteSessionState>
   /** Satellites that may have active resources and have not reported. */
   readonly awaited: SortedSet<NodeId>
   /** Those of `awaited` for which the timer `gracePeriod` is running. */
@@ -305,14 +306,14 @@ export interface RemoteNodesState {
   /** Those of `awaited` without which transitions continue. */
   readonly excused: SortedSet<NodeId>
   /** The timer `resumeDelay` has been started to excuse the others. */
-  readonly lulling: boolean
+  /** resumePending */ readonly lulling: boolean
   /**
    * Satellites that have reported and wait for the next round of `StoredAck`. No action is sent to a satellite until every member has
    * stored its return, and has invalidated any attempt of its own to fence it.
    */
-  readonly unnoted: SortedSet<NodeId>
+  /** unstored */ readonly unnoted: SortedSet<NodeId>
   /** The satellites that the current round covers. */
-  readonly noting: SortedSet<NodeId>
+  /** storing */ readonly noting: SortedSet<NodeId>
   /** The members whose `StoredAck` is outstanding in the current round. */
   readonly silent: SortedSet<NodeId>
   /** The configuration has changed since the last round began, so another round is needed. */
@@ -324,7 +325,7 @@ export interface RemoteNodesState {
   /** A `ConnectionChanges` of this node is in flight. Further changes wait, and are sent in one batch. */
   readonly announcing: boolean
   /** The current transition's recovery hints for the stops on each connected satellite. */
-  readonly notices: SortedMap<NodeId, SortedMap<Job, Notice>>
+  readonly notices: SortedMap<NodeId, SortedMap<Job, RecoveryHint>>
   /** For each satellite of this parent, the stops whose agents wait for a restart or a settling stop. */
   readonly promises: SortedMap<NodeId, SortedSet<Job>>
   /** Satellites that reconnected while this node was fencing them, and that the device then switched off. */
@@ -349,15 +350,15 @@ type RemoteNodesReading = Reading<RemoteNodesConfig, RemoteNodesState>
 type RemoteNodesWork = Work<RemoteNodesConfig, RemoteNodesState>
 
 /** The grace period. */
-const patience: Named = patience$({ kind: 'patience' })
+const gracePeriod: Named = gracePeriod$({ kind: 'patience' })
 
 /**
  * The delay before transitions resume without the missing satellites. Most return sooner, and each later return costs a transition.
  */
-const lull: Named = lull$({ kind: 'lull' })
+const resumeDelay: Named = resumeDelay$({ kind: 'lull' })
 
 /** How long `switchedOff` is remembered. It exceeds the time that a parent needs to detect a silent satellite. */
-const suspicion: Named = suspicion$({ kind: 'suspicion' })
+const switchOffExpiry: Named = switchOffExpiry$({ kind: 'suspicion' })
 
 /** The state before `start`. */
 function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
@@ -379,7 +380,7 @@ function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
     acts: false,
     grace: 0,
     serial: 0,
-    liaisons: emptyMap<NodeId, Liaison>(),
+    liaisons: emptyMap<NodeId, RemoteSessionState>(),
     awaited: emptySet<NodeId>(),
     timed: emptySet<NodeId>(),
     excused: emptySet<NodeId>(),
@@ -391,7 +392,7 @@ function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
     gained: emptySet<NodeId>(),
     broken: emptySet<NodeId>(),
     announcing: false,
-    notices: emptyMap<NodeId, SortedMap<Job, Notice>>(),
+    notices: emptyMap<NodeId, SortedMap<Job, RecoveryHint>>(),
     promises: emptyMap<NodeId, SortedSet<Job>>(),
     switchedOff: emptySet<NodeId>(),
     graceSkipped: emptySet<NodeId>(),
@@ -558,7 +559,7 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
       .with('Dormant', () => (x, { body }) => onAnnouncedInDormant(x, body as Announced))
       .with('Tracking', () => (x, { body }) => onAnnouncedInTracking(x, body as Announced))
       .exhaustive())
-    .with('Expecting', () => (x, { body }) => onExpecting(x, body as Expecting))
+    .with('Expecting', () => (x, { body }) => onSatellitesExpected(x, body as SatellitesExpected))
     .with('GraceRenewed', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onGraceRenewed(x, body as GraceRenewed))
       .with('Dormant', () => ignoring('the CIB has no satellites'))
@@ -566,29 +567,29 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .with('Linked', () => (x, { body }) => onLinked(x, body as Linked))
     .with('Unlinked', () => (x, { body }) => onUnlinked(x, body as Unlinked))
     .with('Render', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
-      .with('Tracking', () => (x, { body, from }) => onRender(x, body as Render, from))
+      .with('Tracking', () => (x, { body, from }) => onSendReport(x, body as SendReport, from))
       .with('Dormant', () => ignoring('the next session begins with a full report'))
       .exhaustive())
     .with('FencingNeeded', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onFencingNeeded(x, body as FencingNeeded))
       .with('Dormant', () => ignoring('the CIB has no satellites'))
       .exhaustive())
-    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
-    .with('Shot', () => (x, { body }) => onShot(x, body as Shot))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
+    .with('Shot', () => (x, { body }) => onFenceAgentResult(x, body as FenceAgentResult))
     .with('SwitchedOffLate', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onSwitchedOffLate(x, body as SwitchedOffLate))
       .with('Dormant', () => ignoring('the next ring gives every satellite a grace period'))
       .exhaustive())
     .with('suspicion', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
-      .with('Tracking', () => x => onSuspicion(x))
+      .with('Tracking', () => x => onSwitchOffExpiry(x))
       .with('Dormant', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
     .with('lull', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
-      .with('Tracking', () => x => onLull(x))
+      .with('Tracking', () => x => onResumeDelay(x))
       .with('Dormant', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
     .with('patience', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
-      .with('Tracking', () => x => onPatience(x))
+      .with('Tracking', () => x => onGracePeriod(x))
       .with('Dormant', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
     .with('Planned', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
@@ -601,7 +602,7 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
       .exhaustive())
     .with('FallbackBegun', () => x => onFallbackBegun(x))
     .with('Directed', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
-      .with('Tracking', () => (x, { body }) => onDirected(x, body as Directed))
+      .with('Tracking', () => (x, { body }) => onCommandSatellite(x, body as CommandSatellite))
       .with('Dormant', () => ignoring('the CIB has no satellites'))
       .exhaustive())
     .with('Prepared', () => (x, { body }) => onPrepared(x, body as Prepared))
@@ -653,7 +654,7 @@ function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   }
   x.emit(Announce$({
     kind: 'Announce',
-    word: Misses$({ kind: 'Misses', ring: state.current, satellites: state.overdue, vetted: state.vetted }),
+    word: OverdueSatellites$({ kind: 'Misses', ring: state.current, satellites: state.overdue, vetted: state.vetted }),
   }))
 }
 
@@ -690,12 +691,15 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: An
     }
     state.capable = x.wrote(74, union(state.capable, setOf<NodeId>([from2])))
     if (x.asked(75, same(state.capable, state.peers))) {
-      x.emit(AllKnowSatellites$({ kind: 'AllKnowSatellites' }))
+      x.emit(SatellitesSupported$({ kind: 'AllKnowSatellites' }))
     }
   } else {}
 }
 
-function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
+function onSatellitesExpected(
+  x: RemoteNodesWork,
+  { satellites, unclean, acting, wait, redefined }: SatellitesExpected,
+): void {
   const { state } = x
   if (x.asked(76, state.phase === 'Dormant')) {
     x.become(77, 'Tracking')
@@ -755,13 +759,13 @@ function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   announce(x)
 }
 
-function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
+function onSendReport(x: RemoteNodesWork, { tenure: session, account: report }: SendReport, satellite: NodeId): void {
   const { self } = x
   // the report is from an earlier session
   if (!x.asked(98, isCurrentSession(x, satellite, session, self))) return x.refuse(98)
   x.emit(Announce$({
     kind: 'Announce',
-    word: Relays$({ kind: 'Relays', satellite, tenure: session, account: report }),
+    word: RelayedReport$({ kind: 'Relays', satellite, tenure: session, account: report }),
   }))
 }
 
@@ -859,14 +863,14 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
   announce(x)
 }
 
-function onShoot(x: RemoteNodesWork, { node, action }: Shoot): void {
+function onCallFenceAgent(x: RemoteNodesWork, { node, action }: CallFenceAgent): void {
   const { state } = x
   if (x.asked(117, among<string>(action, 'reboot', 'off'))) {
     state.calling = x.wrote(118, union(state.calling, setOf<NodeId>([node])))
   }
 }
 
-function onShot(x: RemoteNodesWork, { node }: Shot): void {
+function onFenceAgentResult(x: RemoteNodesWork, { node }: FenceAgentResult): void {
   const { state } = x
   if (x.asked(119, has(state.reportedCalls, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
@@ -881,30 +885,30 @@ function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void 
   // this time the satellite gets its grace period
   if (!x.asked(123, !has(state.graceSkipped, node))) return x.refuse(123)
   state.switchedOff = x.wrote(124, union(state.switchedOff, setOf<NodeId>([node])))
-  x.arm(suspicion, 30000)
+  x.arm(switchOffExpiry, 30000)
   skipGrace(x)
 }
 
-function onSuspicion(x: RemoteNodesWork): void {
+function onSwitchOffExpiry(x: RemoteNodesWork): void {
   const { state } = x
   state.switchedOff = x.wrote(125, emptySet<NodeId>())
   state.graceSkipped = x.wrote(126, emptySet<NodeId>())
 }
 
-function onLull(x: RemoteNodesWork): void {
+function onResumeDelay(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(127, self === min(state.peers, '438:18'))) return x.refuse(127)
-  x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
+  x.emit(Announce$({ kind: 'Announce', word: ResumeWithoutSatellites$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-function onPatience(x: RemoteNodesWork): void {
+function onGracePeriod(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(128, self === min(state.peers, '443:18'))) return x.refuse(128)
   x.emit(Announce$({
     kind: 'Announce',
-    word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
+    word: GracePeriodOver$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
@@ -913,7 +917,7 @@ function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   state.notices = x.wrote(129, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
   for (const [s, h2] of pairs(keepKeys(cluster.hosts, keysOf(state.promises)))) {
     if (x.asked(130, isParentOf(x, s) && valueAt(state.liaisons, s, '453:28').reported)) {
-      const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, s, '454:60').serial })
+      const session = RemoteSession$({ ring: state.current, serial: valueAt(state.liaisons, s, '454:60').serial })
       for (const [job, notice] of pairs(settlingStopsDue(transition, h2, valueAt(state.promises, s, '455:60')))) {
         x.send(SettleStop$({ kind: 'SettleStop', session, job, notice }), s)
       }
@@ -936,18 +940,18 @@ function onRestartsPromised(x: RemoteNodesWork, { session, stops }: RestartsProm
 
 function onFallbackBegun(x: RemoteNodesWork): void {
   const { state } = x
-  state.notices = x.wrote(133, emptyMap<NodeId, SortedMap<Job, Notice>>())
+  state.notices = x.wrote(133, emptyMap<NodeId, SortedMap<Job, RecoveryHint>>())
 }
 
 /** Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session. */
-function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
+function onCommandSatellite(x: RemoteNodesWork, { node, directive }: CommandSatellite): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
   if (x.asked(134, isParentOf(x, node) && valueAt(state.liaisons, node, '475:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
-      ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
+      ? get(get(state.notices, node) ?? emptyMap<Job, RecoveryHint>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '480:58').serial })
+    const session = RemoteSession$({ ring: state.current, serial: valueAt(state.liaisons, node, '480:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
   if (!x.asked(135, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(135) // the session continues
@@ -960,7 +964,7 @@ function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
-    Direct$({ kind: 'Direct', tenure: session, directive, notice, call }),
+    RemoteCommand$({ kind: 'Direct', tenure: session, directive, notice, call }),
     intersect(setOf<NodeId>([satellite]), state.linked),
   )
 }
@@ -974,9 +978,9 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   state.vouched = x.wrote(4, emptySet<NodeId>())
   state.reportedCalls = x.wrote(5, emptySet<NodeId>())
   state.earlierCalls = x.wrote(6, emptyMap<NodeId, SortedSet<NodeId>>())
-  x.cancel(patience)
-  x.cancel(lull)
-  x.cancel(suspicion)
+  x.cancel(gracePeriod)
+  x.cancel(resumeDelay)
+  x.cancel(switchOffExpiry)
 }
 
 /** Multicasts the changes in this node's connections. */
@@ -986,7 +990,7 @@ function announce(x: RemoteNodesWork): void {
   if (!x.asked(7, !state.announcing && size(union(state.gained, state.broken)) !== 0)) return
   x.emit(Announce$({
     kind: 'Announce',
-    word: Connects$({ kind: 'Connects', ring: state.current, gained: state.gained, broken: state.broken }),
+    word: ConnectionChanges$({ kind: 'Connects', ring: state.current, gained: state.gained, broken: state.broken }),
   }))
   state.announcing = x.wrote(8, true)
   state.gained = x.wrote(9, emptySet<NodeId>())
@@ -1010,15 +1014,18 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
     if (x.asked(14, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
     }
-    state.liaisons = x.wrote(15, put(state.liaisons, s2, Liaison$({ parent, serial: state.serial, reported: false })))
+    state.liaisons = x.wrote(
+      15,
+      put(state.liaisons, s2, RemoteSessionState$({ parent, serial: state.serial, reported: false })),
+    )
   }
   if (!x.asked(16, parent === self)) return // another node is the parent
   state.announcing = x.wrote(17, false)
   state.gained = x.wrote(18, without(state.gained, intersect(opened, closed)))
   x.send(
-    Enquire$({
+    RequestState$({
       kind: 'Enquire',
-      tenure: Tenure$({ ring: state.current, serial: state.serial }),
+      tenure: RemoteSession$({ ring: state.current, serial: state.serial }),
       defined: state.defined,
     }),
     intersect(opened, state.linked),
@@ -1042,7 +1049,7 @@ function endSession(x: RemoteNodesWork, satellite: NodeId): void {
 }
 
 /** Passes a satellite's delivered report to the controller. */
-function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
+function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: RemoteReport): void {
   const { state } = x
   matched: {
     if (report.kind === 'WholeState') {
@@ -1065,7 +1072,7 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
           state.excused = x.wrote(31, emptySet<NodeId>())
         }
         if (x.asked(32, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '340:33'))
+          x.arm(gracePeriod, delay(state.grace, '340:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -1074,13 +1081,13 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
     if (report.kind === 'JobResult') {
       const { job, ending } = report
       if (x.asked(33, valueAt(state.liaisons, satellite, '343:36').reported)) {
-        x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
+        x.emit(RemoteResult$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
       if (x.asked(34, valueAt(state.liaisons, satellite, '348:28').reported)) {
-        x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
+        x.emit(RemoteShutdownRequested$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
     }
@@ -1101,7 +1108,7 @@ function beginRound(x: RemoteNodesWork): void {
   state.silent = x.wrote(37, state.peers)
   state.revised = x.wrote(38, false)
   x.emit(RemotesSeen$({ kind: 'RemotesSeen', nodes: state.noting }))
-  x.emit(Announce$({ kind: 'Announce', word: Noted$({ kind: 'Noted', ring: state.current }) }))
+  x.emit(Announce$({ kind: 'Announce', word: StoredAck$({ kind: 'Noted', ring: state.current }) }))
 }
 
 /**
@@ -1116,21 +1123,21 @@ function review(x: RemoteNodesWork): void {
   }
   state.timed = x.wrote(40, state.acts ? intersect(state.timed, state.awaited) : emptySet<NodeId>())
   if (x.asked(41, size(state.timed) === 0)) {
-    x.cancel(patience)
+    x.cancel(gracePeriod)
   }
   if (x.asked(42, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(43, state.awaited)
-    x.arm(patience, delay(state.grace, '372:7'))
+    x.arm(gracePeriod, delay(state.grace, '372:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
   state.excused = x.wrote(44, intersect(intersect(state.excused, missing), state.vetted))
   const excusable = !same(missing, state.excused) && subset(missing, state.vetted)
   if (x.asked(45, excusable && !state.lulling)) {
-    x.arm(lull, 2000)
+    x.arm(resumeDelay, 2000)
   }
   if (x.asked(46, state.lulling && !excusable)) {
-    x.cancel(lull)
+    x.cancel(resumeDelay)
   }
   state.lulling = x.wrote(47, excusable)
   if (x.asked(48, size(state.silent) === 0 && same(missing, state.excused))) {
@@ -1167,14 +1174,22 @@ function skipGrace(x: RemoteNodesWork): void {
   if (!x.asked(53, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
   state.switchedOff = x.wrote(54, without(state.switchedOff, lost))
   state.graceSkipped = x.wrote(55, union(state.graceSkipped, lost))
-  x.arm(suspicion, 30000)
-  x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
+  x.arm(switchOffExpiry, 30000)
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: GracePeriodOver$({ kind: 'GivesUp', ring: state.current, satellites: lost }),
+  }))
 }
 
 /** Whether this is the satellite's current session, with this parent. */
-function isCurrentSession({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
+function isCurrentSession(
+  { state }: RemoteNodesReading,
+  satellite: NodeId,
+  session: RemoteSession,
+  parent: NodeId,
+): boolean {
   const l = get(state.liaisons, satellite)
-  if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
+  if (l !== null) return l.parent === parent && same(session, RemoteSession$({ ring: state.current, serial: l.serial }))
   return false
 }
 
@@ -1358,16 +1373,29 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
     { name: 'serial', shape: { kind: 'int' }, durable: false, phases: ['Tracking'] },
     {
       name: 'liaisons',
-      shape: { kind: 'map', key: { kind: 'node' }, of: LiaisonShape },
+      source: 'remoteSessions',
+      shape: { kind: 'map', key: { kind: 'node' }, of: RemoteSessionStateShape },
       durable: false,
       phases: ['Tracking'],
     },
     { name: 'awaited', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
     { name: 'timed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
     { name: 'excused', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
-    { name: 'lulling', shape: { kind: 'bool' }, durable: false, phases: ['Tracking'] },
-    { name: 'unnoted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
-    { name: 'noting', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
+    { name: 'lulling', source: 'resumePending', shape: { kind: 'bool' }, durable: false, phases: ['Tracking'] },
+    {
+      name: 'unnoted',
+      source: 'unstored',
+      shape: { kind: 'set', of: { kind: 'node' } },
+      durable: false,
+      phases: ['Tracking'],
+    },
+    {
+      name: 'noting',
+      source: 'storing',
+      shape: { kind: 'set', of: { kind: 'node' } },
+      durable: false,
+      phases: ['Tracking'],
+    },
     { name: 'silent', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
     { name: 'revised', shape: { kind: 'bool' }, durable: false, phases: ['Tracking'] },
     { name: 'gained', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
@@ -1375,7 +1403,7 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
     { name: 'announcing', shape: { kind: 'bool' }, durable: false, phases: ['Tracking'] },
     {
       name: 'notices',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: JobShape, of: NoticeShape } },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: JobShape, of: RecoveryHintShape } },
       durable: false,
       phases: ['Tracking'],
     },
@@ -1404,29 +1432,29 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     | Regular
     | Synchronized
     | Announced
-    | Expecting
+    | SatellitesExpected
     | GraceRenewed
     | Linked
     | Unlinked
     | FencingNeeded
-    | Shoot
-    | Shot
+    | CallFenceAgent
+    | FenceAgentResult
     | SwitchedOffLate
     | Planned
     | FallbackBegun
-    | Directed
+    | CommandSatellite
     | Prepared,
   emits: Announce
     | RemoteLost
     | RemoteFound
-    | RemoteRan
-    | RemoteRetires
+    | RemoteResult
+    | RemoteShutdownRequested
     | RemotesSeen
     | Proceed
-    | AllKnowSatellites
+    | SatellitesSupported
     | GraceExpired
     | Prepare,
-  messages: Render | RestartsPromised | Enquire | SettleStop | Direct,
+  messages: SendReport | RestartsPromised | RequestState | SettleStop | RemoteCommand,
 }> = {
   kind: 'machine',
   name: 'RemoteNodes',
@@ -1436,11 +1464,11 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   phases: ['Dormant', 'Tracking'],
   state: rules.state,
   timers: [
-    { kind: 'record', name: 'patience', tag: true, fields: [] },
-    { kind: 'record', name: 'lull', tag: true, fields: [] },
-    { kind: 'record', name: 'suspicion', tag: true, fields: [] },
+    { kind: 'record', name: 'patience', source: 'gracePeriod', tag: true, fields: [] },
+    { kind: 'record', name: 'lull', source: 'resumeDelay', tag: true, fields: [] },
+    { kind: 'record', name: 'suspicion', source: 'switchOffExpiry', tag: true, fields: [] },
   ],
-  receives: [RenderShape, RestartsPromisedShape],
+  receives: [SendReportShape, RestartsPromisedShape],
   hears: [
     CibLoadedShape,
     SaveCibShape,
@@ -1449,29 +1477,29 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     RegularShape,
     SynchronizedShape,
     AnnouncedShape,
-    ExpectingShape,
+    SatellitesExpectedShape,
     GraceRenewedShape,
     LinkedShape,
     UnlinkedShape,
     FencingNeededShape,
-    ShootShape,
-    ShotShape,
+    CallFenceAgentShape,
+    FenceAgentResultShape,
     SwitchedOffLateShape,
     PlannedShape,
     FallbackBegunShape,
-    DirectedShape,
+    CommandSatelliteShape,
     PreparedShape,
   ],
-  sends: [EnquireShape, SettleStopShape, DirectShape],
+  sends: [RequestStateShape, SettleStopShape, RemoteCommandShape],
   emits: [
     AnnounceShape,
     RemoteLostShape,
     RemoteFoundShape,
-    RemoteRanShape,
-    RemoteRetiresShape,
+    RemoteResultShape,
+    RemoteShutdownRequestedShape,
     RemotesSeenShape,
     ProceedShape,
-    AllKnowSatellitesShape,
+    SatellitesSupportedShape,
     GraceExpiredShape,
     PrepareShape,
   ],
@@ -1482,3 +1510,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
+
+// The serialised names, for programs that import them.
+export type Liaison = RemoteSessionState
+export const LiaisonShape = RemoteSessionStateShape

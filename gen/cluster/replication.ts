@@ -69,32 +69,32 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type Answer,
-  AnswerShape,
-  type Ask,
-  AskShape,
-  type CibWord,
+  type ApplyRequest,
+  ApplyRequestShape,
   type Cluster,
+  type ClusterRequest,
+  ClusterRequestShape,
   type Configuration,
   ConfigurationShape,
+  type ControllerMessage,
   type Drain,
   DrainShape,
   type FirstCib,
   FirstCibShape,
   type Loaded,
   LoadedShape,
-  type Obey,
-  ObeyShape,
-  type Order,
-  OrderShape,
   type ProtocolAgreed,
   ProtocolAgreedShape,
   type Reconfigured,
   ReconfiguredShape,
+  type RequestAnswered,
+  RequestAnsweredShape,
   type Serving,
   ServingShape,
   type StateSetAside,
   StateSetAsideShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
   type Withdraw,
@@ -106,7 +106,7 @@ import {
   satellitesOf,
   withMapping,
 } from '../cluster/messages.ts'
-import { type Amend, AmendShape, type RosterIs, RosterIsShape } from '../cluster/nodelist.ts'
+import { type AmendNodes, AmendNodesShape, type RosterChanged, RosterChangedShape } from '../cluster/nodelist.ts'
 import {
   type Acknowledged,
   AcknowledgedShape,
@@ -199,7 +199,7 @@ import {
   protocolVersion,
 } from '../cluster/versions.ts'
 import { $hashes } from '../hashes.ts'
-import { type Block, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
+import { type NameValueSet, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Regular,
@@ -274,7 +274,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `unchecked`: the members whose `SpaceReport` is outstanding.
  */
 export type Pending = Rec & {
-  readonly order: Order
+  readonly order: ClusterRequest
   readonly base: number
   readonly waiting: SortedSet<NodeId> | null
   readonly revision: Revision | null
@@ -329,7 +329,7 @@ export const PendingShape: RecordShape = {
   name: 'Pending',
   tag: false,
   fields: [
-    { name: 'order', shape: OrderShape },
+    { name: 'order', shape: ClusterRequestShape },
     { name: 'base', shape: { kind: 'int' } },
     { name: 'waiting', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
     { name: 'revision', shape: { kind: 'option', of: RevisionShape } },
@@ -351,59 +351,59 @@ export const OfferShape: RecordShape = {
 }
 
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
-const Retire$ = maker<Order>('kind')
-const Barrier$ = maker<Order>('kind')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
+const RequestShutdown$ = maker<ClusterRequest>('kind')
+const Barrier$ = maker<ClusterRequest>('kind')
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const HomeLoaded$ = maker<HomeLoaded>('kind', 'home')
 const CommitStateLoaded$ = maker<CommitStateLoaded>('kind', 'commit')
 const KeptNamesLoaded$ = maker<KeptNamesLoaded>('kind', 'kept')
 const Ring$ = maker<Ring>('rep', 'seq')
-const SpaceReport$ = maker<CibWord>('kind', 'ring', 'asker', 'id', 'enough')
+const SpaceReport$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id', 'enough')
 const Announce$ = maker<Announce>('kind', 'word')
-const Applied$ = maker<CibWord>('kind', 'asker', 'id')
-const NotStored$ = maker<CibWord>('kind', 'ring', 'asker', 'id')
+const Applied$ = maker<ControllerMessage>('kind', 'asker', 'id')
+const NotStored$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id')
 const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
-const CibSupplied$ = maker<CibWord>('kind', 'ring', 'configuration')
+const CibSupplied$ = maker<ControllerMessage>('kind', 'ring', 'configuration')
 const Loaded$ = maker<Loaded>('kind', 'cluster')
 const Revision$ = maker<Revision>('ring', 'epoch')
-const HasDigest$ = maker<CibWord>('kind', 'ring', 'digest')
-const Offers$ = maker<CibWord>('kind', 'ring', 'revision', 'served', 'protocol')
+const HasDigest$ = maker<ControllerMessage>('kind', 'ring', 'digest')
+const RevisionOffer$ = maker<ControllerMessage>('kind', 'ring', 'revision', 'served', 'protocol')
 const Offer$ = maker<Offer>('revision', 'served', 'protocol')
 const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
-const Hands$ = maker<CibWord>('kind', 'ring', 'configuration')
+const CibSync$ = maker<ControllerMessage>('kind', 'ring', 'configuration')
 const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
 const CheckSpace$ = maker<CheckSpace>('kind', 'request', 'bytes')
 const InForce$ = maker<InForce>('kind', 'ring', 'revision')
 const Drain$ = maker<Drain>('kind')
-const Answer$ = maker<Answer>('kind', 'id', 'done')
+const RequestAnswered$ = maker<RequestAnswered>('kind', 'id', 'done')
 const Pending$ = maker<Pending>('order', 'base', 'waiting', 'revision', 'unchecked', 'repeated', 'refused')
-const DiskReport$ = maker<CibWord>('kind', 'ring', 'full')
-const SpaceWanted$ = maker<CibWord>('kind', 'ring', 'id', 'bytes')
+const DiskReport$ = maker<ControllerMessage>('kind', 'ring', 'full')
+const SpaceWanted$ = maker<ControllerMessage>('kind', 'ring', 'id', 'bytes')
 const CheckStored$ = maker<CheckStored>('kind', 'request')
 const NoSpace$ = maker<NoSpace>('kind', 'id', 'node', 'refused')
 const SaveHome$ = maker<SaveHome>('kind', 'home')
 const SaveKeptNames$ = maker<SaveKeptNames>('kind', 'kept')
 const Naming$ = maker<Naming>('file', 'witnessed', 'established')
-const Introduction$ = maker<CibWord>('kind', 'ring', 'naming', 'folder', 'revision')
+const Introduction$ = maker<ControllerMessage>('kind', 'ring', 'naming', 'folder', 'revision')
 const TurnedAway$ = maker<TurnedAway>('kind', 'node', 'why')
 const CibWanted$ = maker<CibWanted>('kind')
 const StateSetAside$ = maker<StateSetAside>('kind', 'revision', 'established')
 const NodesCorrected$ = maker<NodesCorrected>('kind', 'before', 'after', 'dropped')
 const Revised$ = maker<Revised>('kind', 'revision', 'parent')
 const SaveCommitState$ = maker<SaveCommitState>('kind', 'commit')
-const CommitOffer$ = maker<CibWord>('kind', 'ring', 'commit')
-const RevisionStored$ = maker<CibWord>('kind', 'ring', 'revision')
+const CommitOffer$ = maker<ControllerMessage>('kind', 'ring', 'commit')
+const RevisionStored$ = maker<ControllerMessage>('kind', 'ring', 'revision')
 const Uncommitted$ = maker<Uncommitted>('request', 'revision')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
-const KeepsAside$ = maker<CibWord>('kind', 'revisions')
+const ConflictReport$ = maker<ControllerMessage>('kind', 'revisions')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
 const Stored$ = maker<Stored>('current', 'discarded')
 const SaveCib$ = maker<SaveCib>('kind', 'stored')
-const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
-const Obey$ = maker<Obey>('kind', 'order', 'from')
+const RequestSubmitted$ = maker<ControllerMessage>('kind', 'id', 'order', 'base')
+const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
 const Unchanged$ = maker<Content>('kind')
 const Stale$ = maker<Stale>('kind', 'id')
 const Acknowledged$ = maker<Acknowledged>('kind', 'revision')
@@ -435,8 +435,8 @@ export function effective(configuration2: Configuration): Cluster {
           h,
           alter(itemAt(cluster.cib.nodes, h, '108:5'), {
             permanent: concat(
-              List.of<Block>(
-                Block$({
+              List.of<NameValueSet>(
+                NameValueSet$({
                   rule: Known$({ kind: 'Known', holds: true }),
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
@@ -481,8 +481,8 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   return patched(cluster, source2, compiled)
 }
 
-export function needsQuorum(order: Order): boolean {
-  return !(same(order, Retire$({ kind: 'Retire' })) ||
+export function needsQuorum(order: ClusterRequest): boolean {
+  return !(same(order, RequestShutdown$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
     order.kind === 'CleanUp')
 }
@@ -817,7 +817,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('KeptNamesLoaded', () => (x, { body }) => onKeptNamesLoaded(x, body as KeptNamesLoaded))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('Described', () => (x, { body }) => onDescribed(x, body as Described))
-    .with('RosterIs', () => (x, { body }) => onRosterIs(x, body as RosterIs))
+    .with('RosterIs', () => (x, { body }) => onRosterChanged(x, body as RosterChanged))
     .with('SupplyCib', () => (x, { body }) => onSupplyCib(x, body as SupplyCib))
     .with('CommitStateLoaded', () => (x, { body }) => onCommitStateLoaded(x, body as CommitStateLoaded))
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
@@ -848,9 +848,9 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
     .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
-    .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
+    .with('Ask', () => (x, { body }) => onSubmitRequest(x, body as SubmitRequest))
     .with('Withdraw', () => (x, { body }) => onWithdraw(x, body as Withdraw))
-    .with('Amend', () => (x, { body }) => onAmend(x, body as Amend))
+    .with('Amend', () => (x, { body }) => onAmendNodes(x, body as AmendNodes))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -940,7 +940,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 }
 
 /** spec/cluster/replication/introductions.mu */
-function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
+function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
   if (!x.asked(123, state.description !== null)) return x.refuse(123) // names are taken as given
   state.witnessed = x.wrote(124, keepKeys(state.witnessed, roster.active))
@@ -1096,7 +1096,7 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   offerCommitState(x)
   x.emit(Announce$({
     kind: 'Announce',
-    word: Offers$({
+    word: RevisionOffer$({
       kind: 'Offers',
       ring,
       revision: offeredRevision(x),
@@ -1135,7 +1135,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
         } else if (x.asked(163, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
-            word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
+            word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
         state.offers = x.wrote(164, emptyMap<NodeId, Offer>())
@@ -1263,14 +1263,14 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
+function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
   if (!x.asked(186, !has(keysOf(state.pending), id))) return x.refuse(186) // the request is already pending
-  if (x.asked(187, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
+  if (x.asked(187, state.wantsCib && same(order, RequestShutdown$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
   if (x.asked(188, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
-    x.emit(Answer$({ kind: 'Answer', id, done: false }))
+    x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
@@ -1302,7 +1302,7 @@ function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
-function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
+function onAmendNodes(x: ReplicatorWork, { added, removed }: AmendNodes): void {
   const before2 = configuration(x)
   const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
   const now = correct(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }), emptySet<NodeId>())
@@ -1731,7 +1731,7 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 }
 
 /** spec/cluster/replication/commits.mu */
-function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Order): void {
+function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: ClusterRequest): void {
   const { config, state } = x
   if (x.asked(60, changesConfiguration(order) && awaitsCommit(x))) {
     state.uncommitted = x.wrote(61, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
@@ -1835,7 +1835,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   if (x.asked(75, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
-      word: KeepsAside$({
+      word: ConflictReport$({
         kind: 'KeepsAside',
         revisions: new List<Revision>(
           state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:45:53')),
@@ -1871,7 +1871,7 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: Asked$({
+    word: RequestSubmitted$({
       kind: 'Asked',
       id,
       order: valueAt(state.pending, id, '337:52').order,
@@ -1881,7 +1881,7 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
 }
 
 /** Applies a delivered request on every member. The sender then waits for all members' confirmations. */
-function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
+function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: number, from2: NodeId): void {
   const { self, state } = x
   const allowed = state.writable || !needsQuorum(order)
   const before2 = revision(x)
@@ -1914,13 +1914,13 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
     if (order.kind === 'SetTicket') {
       const { granted } = order
       if (x.asked(83, !granted)) {
-        x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
+        x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
       if (x.asked(84, allowed)) {
-        x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
+        x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
@@ -2040,7 +2040,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
     }
   }
   state.pending = x.wrote(106, dropKeys(state.pending, setOf<number>([id])))
-  x.emit(Answer$({ kind: 'Answer', id, done: done2 }))
+  x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
 /**
@@ -2264,7 +2264,7 @@ function awaitsCommit(x: ReplicatorReading): boolean {
  * `Leases` stores a revocation against nodes that have missed it. If none has, the grant is gone for good.
  * (spec/cluster/replication/slow-saves.mu)
  */
-function revocationNeedsSave(x: ReplicatorReading, order: Order): boolean {
+function revocationNeedsSave(x: ReplicatorReading, order: ClusterRequest): boolean {
   const { config, state } = x
   return config.awaitsSaves &&
     order.kind === 'SetTicket' && order.granted === false &&
@@ -2605,7 +2605,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | KeptNamesLoaded
     | QuorumChanged
     | Described
-    | RosterIs
+    | RosterChanged
     | SupplyCib
     | CommitStateLoaded
     | SaveEnded
@@ -2616,9 +2616,9 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | SyncDone
     | Announced
     | Serving
-    | Ask
+    | SubmitRequest
     | Withdraw
-    | Amend,
+    | AmendNodes,
   emits: Announce
     | CheckStored
     | NoSpace
@@ -2636,10 +2636,10 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Discarded
     | Synchronized
     | SaveCib
-    | Obey
+    | ApplyRequest
     | Stale
     | Acknowledged
-    | Answer
+    | RequestAnswered
     | Reconfigured
     | Loaded
     | ProtocolAgreed
@@ -2664,7 +2664,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     KeptNamesLoadedShape,
     QuorumChangedShape,
     DescribedShape,
-    RosterIsShape,
+    RosterChangedShape,
     SupplyCibShape,
     CommitStateLoadedShape,
     SaveEndedShape,
@@ -2675,9 +2675,9 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SyncDoneShape,
     AnnouncedShape,
     ServingShape,
-    AskShape,
+    SubmitRequestShape,
     WithdrawShape,
-    AmendShape,
+    AmendNodesShape,
   ],
   sends: [],
   emits: [
@@ -2698,10 +2698,10 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     DiscardedShape,
     SynchronizedShape,
     SaveCibShape,
-    ObeyShape,
+    ApplyRequestShape,
     StaleShape,
     AcknowledgedShape,
-    AnswerShape,
+    RequestAnsweredShape,
     ReconfiguredShape,
     LoadedShape,
     ProtocolAgreedShape,

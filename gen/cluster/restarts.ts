@@ -18,7 +18,7 @@ import { List, type SortedMap, type SortedSet, maker, same, setOf } from '../../
 import type { AttributeValue } from '../cluster/attribute-values.ts'
 import type { Cluster } from '../cluster/messages.ts'
 import { sameResource } from '../cluster/outcomes.ts'
-import { type Deed, type Step, taskOf, withPredecessors } from '../cluster/steps.ts'
+import { type Step, type StepCommand, taskOf, withPredecessors } from '../cluster/steps.ts'
 import { taskStart, taskStop } from '../policy/ocf.ts'
 
 /**
@@ -32,7 +32,7 @@ import { taskStart, taskStop } from '../policy/ocf.ts'
  * `RestartKeepsAttribute` (cluster/models/settling) checks this.
  */
 
-const Passes$ = maker<Deed>('kind')
+const PseudoAction$ = maker<StepCommand>('kind')
 
 export function hostsWithChanges(
   cluster: Cluster,
@@ -91,7 +91,7 @@ export function restartsUnderWay(steps: SortedMap<number, Step>, hosts: SortedSe
           )
           const waiting = new List<Step>(
             keepKeys(steps, needed).values.filter(
-              s2 => !same(s2.deed, Passes$({ kind: 'Passes' })) && !(s2.begun && taskOf(s2) === taskStop)
+              s2 => !same(s2.deed, PseudoAction$({ kind: 'Passes' })) && !(s2.begun && taskOf(s2) === taskStop)
             ),
           )
           if (size(waiting) === 1) {

@@ -36,11 +36,12 @@ const file = 'spec/cluster/roster.mu'
 const { itemAt, valueAt } = partialOps(file)
 
 /** The nodes of a CIB, and the index among them of each node id. */
-export type Seating = Rec & { readonly nodes: List<NodeEntry>; readonly hosts: SortedMap<NodeId, number> }
+export type NodeMapping = Rec & { readonly nodes: List<NodeEntry>; readonly hosts: SortedMap<NodeId, number> }
 
-export const SeatingShape: RecordShape = {
+export const NodeMappingShape: RecordShape = {
   kind: 'record',
   name: 'Seating',
+  source: 'NodeMapping',
   tag: false,
   fields: [
     { name: 'nodes', shape: { kind: 'list', of: NodeEntryShape } },
@@ -49,7 +50,7 @@ export const SeatingShape: RecordShape = {
 }
 
 const Roster$ = maker<Roster>('quorate', 'started', 'names', 'gone', 'active')
-const Seating$ = maker<Seating>('nodes', 'hosts')
+const NodeMapping$ = maker<NodeMapping>('nodes', 'hosts')
 
 /** The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed. */
 export function rosterOf(
@@ -97,10 +98,10 @@ export function runsNothing(node: NodeEntry, options: Options): boolean {
 
 /** Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept. */
 export function withNodesChanged(
-  before2: Seating,
+  before2: NodeMapping,
   added: SortedMap<NodeId, NodeEntry>,
   removed: SortedSet<NodeId>,
-): Seating {
+): NodeMapping {
   const vacated = toSet(valuesOf(keepKeys(before2.hosts, removed)))
   let nodes: List<NodeEntry> = new List<NodeEntry>(
     indices(before2.nodes).items.filter(h => !has(vacated, h)).map(h => itemAt(before2.nodes, h, '42:16')),
@@ -118,5 +119,12 @@ export function withNodesChanged(
     dropKeys(before2.hosts, removed),
     h3 => valueAt(hostByName, itemAt(before2.nodes, h3, '50:30').name, '50:19'),
   )
-  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '51:55'))) })
+  return NodeMapping$({
+    nodes,
+    hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '51:55'))),
+  })
 }
+
+// The serialised names, for programs that import them.
+export type Seating = NodeMapping
+export const SeatingShape = NodeMappingShape

@@ -24,9 +24,9 @@ import { mayRun } from '../cluster/history-entries.ts'
 import type { Cluster, ShutdownLock } from '../cluster/messages.ts'
 import { nodeHistoryOf } from '../cluster/outcomes.ts'
 import type { Cib } from '../policy/cib.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
-import { type Block, type Rule, type Value, emptyContext, merged } from '../policy/values.ts'
+import { type NameValueSet, type Rule, type Value, emptyContext, merged } from '../policy/values.ts'
 
 /**
  * The locks of `shutdown-lock`. The scheduler decides which resources to lock to a node that shuts down, and keeps a locked resource off
@@ -42,7 +42,7 @@ const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const ShutdownLock$ = maker<ShutdownLock>('node', 'since')
 
 /** The locks that apply now. One is recorded when the stop is planned, and applies once that stop has succeeded. */
@@ -82,7 +82,7 @@ export function withLocks(cluster: Cluster, locks: SortedMap<string, ShutdownLoc
         '#uname',
         '36:18',
       )
-      const marks = Block$({
+      const marks = NameValueSet$({
         rule: Known$({ kind: 'Known', holds: true }),
         values: mapOf<string, Value>([['#locked-to', name2], ['#locked-since', since]]),
       })
@@ -92,7 +92,7 @@ export function withLocks(cluster: Cluster, locks: SortedMap<string, ShutdownLoc
             cluster2.cib.resources,
             r,
             alter(itemAt(cluster2.cib.resources, r, '38:7'), {
-              meta: concat(List.of<Block>(marks), itemAt(cib.resources, r, '38:50').meta),
+              meta: concat(List.of<NameValueSet>(marks), itemAt(cib.resources, r, '38:50').meta),
             }),
             '38:7',
           ),
@@ -105,7 +105,7 @@ export function withLocks(cluster: Cluster, locks: SortedMap<string, ShutdownLoc
 
 /** The locks that the scheduler has kept or made. One that `before` has already keeps its time. */
 export function locksAfter(
-  work: Work_,
+  work: SchedulerState,
   hosts: SortedMap<NodeId, number>,
   before2: SortedMap<string, ShutdownLock>,
 ): SortedMap<string, ShutdownLock> {

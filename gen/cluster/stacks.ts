@@ -34,8 +34,8 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  CibWordShape,
+  type ControllerMessage,
+  ControllerMessageShape,
   type MessageQueued,
   MessageQueuedShape,
 } from '../cluster/messages.ts'
@@ -78,11 +78,11 @@ export const controllers: string = 'muster-resources-4'
 export const mostParts: number = 10000
 
 /** Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes. */
-export function written(word: CibWord): string {
+export function written(word: ControllerMessage): string {
   return external('cluster/stacks.written', word)
 }
 
-export function read(body2: string): List<CibWord> {
+export function read(body2: string): List<ControllerMessage> {
   return external('cluster/stacks.read', body2)
 }
 
@@ -100,7 +100,7 @@ export function joined(parts: List<string>): string {
 }
 
 /** The machine whose durable state this message vouches for. Later messages may overtake it. */
-export function savedBefore(msg: CibWord): string | null {
+export function savedBefore(msg: ControllerMessage): string | null {
   if (msg.kind === 'Noted') return 'Controller'
   if (msg.kind === 'SwitchOnConsent') return 'FenceScheduler'
   return null
@@ -119,7 +119,7 @@ export interface ControllerWordsState {
   /**
    * The messages that wait for a save, by the number of their `AwaitSave`. These are negative, unlike those of the machines above.
    */
-  readonly unsaved: SortedMap<number, CibWord>
+  readonly unsaved: SortedMap<number, ControllerMessage>
   readonly armed: SortedSet<Named>
 }
 
@@ -131,7 +131,7 @@ type ControllerWordsWork = Work<ControllerWordsConfig, ControllerWordsState>
 function fresh(): ControllerWordsState {
   return {
     begun: emptyMap<NodeId, List<string>>(),
-    unsaved: emptyMap<number, CibWord>(),
+    unsaved: emptyMap<number, ControllerMessage>(),
     armed: emptySet(),
   }
 }
@@ -214,7 +214,7 @@ function onPayloadQueued(x: ControllerWordsWork, { payload }: PayloadQueued): vo
   } else {}
 }
 
-function multicastMessage(x: ControllerWordsWork, msg: CibWord): void {
+function multicastMessage(x: ControllerWordsWork, msg: ControllerMessage): void {
   const { config } = x
   const body2 = written(msg)
   const count = int(div(int(sizeOf(body2) - 1, '89:18'), config.largestPart, '89:17') + 1, '89:17')
@@ -297,7 +297,7 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'text' } } },
       durable: false,
     },
-    { name: 'unsaved', shape: { kind: 'map', key: { kind: 'int' }, of: CibWordShape }, durable: false },
+    { name: 'unsaved', shape: { kind: 'map', key: { kind: 'int' }, of: ControllerMessageShape }, durable: false },
   ],
   fresh,
   react,

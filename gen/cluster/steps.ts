@@ -32,7 +32,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import { isActionEntry, mayRun, runs, showsFailure } from '../cluster/history-entries.ts'
 import { type Job, JobShape, isProbe, nodeHistoryOf, outcomesOf } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
-import type { Cib, Outcome } from '../policy/cib.ts'
+import type { Cib, OpHistoryEntry } from '../policy/cib.ts'
 import {
   exitNotRunning,
   exitOk,
@@ -51,11 +51,11 @@ import { type Transition, schedule } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
 import {
   type Action,
-  type Key,
-  KeyShape,
+  type ActionKey,
+  ActionKeyShape,
   type Resource,
+  type SchedulerState,
   type Task,
-  type Work_,
   allNamed,
   promoted,
   stopped,
@@ -75,7 +75,7 @@ const file = 'spec/cluster/steps.mu'
 const { itemAt, round, valueAt } = partialOps(file)
 
 /** The action of a step. `host` is a node's index in the CIB. */
-export type Deed =
+export type StepCommand =
   | Rec & { readonly kind: 'Passes' }
   | Rec & { readonly kind: 'Runs'; readonly host: number; readonly job: Job }
   | Rec & { readonly kind: 'Ends'; readonly host: number; readonly job: Job }
@@ -89,7 +89,7 @@ export type Deed =
  * that must finish first.
  */
 export type Step = Rec & {
-  readonly deed: Deed
+  /** command */ readonly deed: StepCommand
   readonly action: number
   readonly after: SortedSet<number>
   readonly begun: boolean
@@ -99,23 +99,44 @@ export type Step = Rec & {
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
-  readonly key: Key
+  readonly key: ActionKey
   readonly host: number | null
 }
 
 export type Placed = Rec & { readonly host: number; readonly name: string; readonly number: number | null }
 
-export const DeedShape: EnumShape = {
+export const StepCommandShape: EnumShape = {
   kind: 'enum',
   name: 'Deed',
+  source: 'StepCommand',
   cases: [
-    { name: 'Passes', fields: [] },
-    { name: 'Runs', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'job', shape: JobShape }] },
-    { name: 'Ends', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'job', shape: JobShape }] },
-    { name: 'Forgives', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'name', shape: { kind: 'text' } }] },
-    { name: 'Forgets', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'name', shape: { kind: 'text' } }] },
-    { name: 'Fences', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'action', shape: { kind: 'text' } }] },
-    { name: 'Releases', fields: [{ name: 'host', shape: { kind: 'int' } }] },
+    { name: 'Passes', source: 'PseudoAction', fields: [] },
+    {
+      name: 'Runs',
+      source: 'RunOperation',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'job', shape: JobShape }],
+    },
+    {
+      name: 'Ends',
+      source: 'CancelOperation',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'job', shape: JobShape }],
+    },
+    {
+      name: 'Forgives',
+      source: 'ClearFailCount',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'name', shape: { kind: 'text' } }],
+    },
+    {
+      name: 'Forgets',
+      source: 'DeleteHistory',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'name', shape: { kind: 'text' } }],
+    },
+    {
+      name: 'Fences',
+      source: 'FenceNode',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'action', shape: { kind: 'text' } }],
+    },
+    { name: 'Releases', source: 'ShutDownNode', fields: [{ name: 'host', shape: { kind: 'int' } }] },
   ],
 }
 
@@ -124,7 +145,7 @@ export const StepShape: RecordShape = {
   name: 'Step',
   tag: false,
   fields: [
-    { name: 'deed', shape: DeedShape },
+    { name: 'deed', source: 'command', shape: StepCommandShape },
     { name: 'action', shape: { kind: 'int' } },
     { name: 'after', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'begun', shape: { kind: 'bool' } },
@@ -138,7 +159,7 @@ export const IdentityShape: RecordShape = {
   fields: [
     { name: 'name', shape: { kind: 'text' } },
     { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'key', shape: KeyShape },
+    { name: 'key', shape: ActionKeyShape },
     { name: 'host', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
@@ -156,14 +177,14 @@ export const PlacedShape: RecordShape = {
 
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 const Identity$ = maker<Identity>('name', 'number', 'key', 'host')
-const Passes$ = maker<Deed>('kind')
-const Runs$ = maker<Deed>('kind', 'host', 'job')
+const PseudoAction$ = maker<StepCommand>('kind')
+const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const Placed$ = maker<Placed>('host', 'name', 'number')
-const Fences$ = maker<Deed>('kind', 'host', 'action')
-const Releases$ = maker<Deed>('kind', 'host')
-const Forgives$ = maker<Deed>('kind', 'host', 'name')
-const Forgets$ = maker<Deed>('kind', 'host', 'name')
-const Ends$ = maker<Deed>('kind', 'host', 'job')
+const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
+const ShutDownNode$ = maker<StepCommand>('kind', 'host')
+const ClearFailCount$ = maker<StepCommand>('kind', 'host', 'name')
+const DeleteHistory$ = maker<StepCommand>('kind', 'host', 'name')
+const CancelOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const Job$ = maker<Job>(
   'name',
   'number',
@@ -254,7 +275,7 @@ export function canonicalSteps(transition: Transition): SortedMap<number, Step> 
   )
 }
 
-export function identityOf(work: Work_, action: Action): Identity {
+export function identityOf(work: SchedulerState, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
     name: itemAt(work.resources, r, '82:20').name,
@@ -269,11 +290,11 @@ export function identityOf(work: Work_, action: Action): Identity {
  * The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
  * still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
  */
-export function unabortable(steps: SortedMap<number, Step>, work: Work_): SortedSet<number> {
+export function unabortable(steps: SortedMap<number, Step>, work: SchedulerState): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
       ([id, s]) => id >= 0 &&
-        (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === taskNotify) &&
+        (same(s.deed, PseudoAction$({ kind: 'Passes' })) || taskOf(s) === taskNotify) &&
         itemAt(work.actions, s.action, '94:11').priority === infinity
     ).map(([id, s]) => id),
   )
@@ -291,7 +312,11 @@ export function withHostsRemapped(
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '102:59'), job }) }))
+          kept = put(
+            kept,
+            id,
+            alter(step, { deed: RunOperation$({ kind: 'Runs', host: valueAt(moves, h, '102:59'), job }) }),
+          )
           break matched
         }
       }
@@ -490,7 +515,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
     if (key !== null) return key.moment === 'post'
     return false
   }
-  return same(other, Passes$({ kind: 'Passes' }))
+  return same(other, PseudoAction$({ kind: 'Passes' }))
 }
 
 /**
@@ -498,7 +523,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
  * on an unfenced node outside the partition, so it is only stopped.
  */
-export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
   const policy = work.options.policy
   if (work.options.quorate || !(policy === 'Freeze' || policy === 'DemoteAll')) {
     return steps
@@ -525,7 +550,7 @@ export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Wo
   )
 }
 
-export function isDoubtful(outcomes: List<Outcome>): boolean {
+export function isDoubtful(outcomes: List<OpHistoryEntry>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
@@ -563,14 +588,14 @@ export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): bo
   )
 }
 
-export function hasClearedFailure(entries: List<Outcome>): boolean {
+export function hasClearedFailure(entries: List<OpHistoryEntry>): boolean {
   return entries.items.some(o => isActionEntry(o) && showsFailure(o)) && !entries.items.some(o2 => o2.latest)
 }
 
 /**
  * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped or unpromoted.
  */
-export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): boolean {
+export function fencesAwayFailure(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   let names: SortedSet<string> = emptySet<string>()
   for (const s of steps.values) {
     const it = s.deed
@@ -660,30 +685,38 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-export function stepCommandOf(work: Work_, action: Action): Deed {
+export function stepCommandOf(work: SchedulerState, action: Action): StepCommand {
   if (action.pseudo) {
-    return Passes$({ kind: 'Passes' })
+    return PseudoAction$({ kind: 'Passes' })
   }
   const h = action.host
-  if (h === null) return Passes$({ kind: 'Passes' })
+  if (h === null) return PseudoAction$({ kind: 'Passes' })
   const r = action.resource
   if (r === null) return action.task === 'Fence'
-    ? Fences$({ kind: 'Fences', host: h, action: action.key.moment === 'on' ? 'on' : work.options.fenceAction })
-    : action.task === 'Shutdown' ? Releases$({ kind: 'Releases', host: h }) : Passes$({ kind: 'Passes' })
+    ? FenceNode$({ kind: 'Fences', host: h, action: action.key.moment === 'on' ? 'on' : work.options.fenceAction })
+    : action.task === 'Shutdown' ? ShutDownNode$({ kind: 'Releases', host: h }) : PseudoAction$({ kind: 'Passes' })
   const task = action.task
-  if (task === 'ClearFailures') return Forgives$({
+  if (task === 'ClearFailures') return ClearFailCount$({
     kind: 'Forgives',
     host: h,
     name: itemAt(work.resources, r, '321:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '322:48').name })
-  if (task === 'ClearHistory') return Forgets$({
+  if (task === 'Delete') return DeleteHistory$({
+    kind: 'Forgets',
+    host: h,
+    name: itemAt(work.resources, r, '322:48').name,
+  })
+  if (task === 'ClearHistory') return DeleteHistory$({
     kind: 'Forgets',
     host: h,
     name: itemAt(work.resources, r, '323:54').name,
   })
-  if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, taskMonitor, action.key) })
-  return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
+  if (task === 'Cancel') return CancelOperation$({
+    kind: 'Ends',
+    host: h,
+    job: jobOf(work, r, taskMonitor, action.key),
+  })
+  return RunOperation$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
 /** The name of the agent's action for a task. */
@@ -699,7 +732,7 @@ export function agentActionOf(task: Task): string {
   return taskMonitor
 }
 
-export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
+export function jobOf(work: SchedulerState, r: number, task: string, key: ActionKey): Job {
   const resource = itemAt(work.resources, r, '348:18')
   const entry = itemAt(work.cib.resources, resource.entry, '349:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
@@ -756,7 +789,7 @@ export function stopsSurplusInstance(transition: Transition): boolean {
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
  */
-export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
+export function revealsPromotionScore(command: StepCommand, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     return isProbe(job) && itemAt(cib.nodes, h, '391:60').promotions.items.some(score => score.name === job.name)
@@ -767,7 +800,7 @@ export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
  */
-export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
+export function mayEnablePromotion(command: StepCommand, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
     (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '399:50').promotions.items.some(
       score => score.name === command.job.name
@@ -776,7 +809,7 @@ export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
       : false)
 }
 
-export function startsAfterFailure(command: Deed, cib: Cib): boolean {
+export function startsAfterFailure(command: StepCommand, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (job.task === taskStart) {
@@ -793,7 +826,7 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
  */
-export function isOfPromotable(command: Deed, work: Work_): boolean {
+export function isOfPromotable(command: StepCommand, work: SchedulerState): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     return indices(work.resources).items.some(
@@ -808,7 +841,7 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
  */
-export function startsBesidePromoted(command: Deed, work: Work_): boolean {
+export function startsBesidePromoted(command: StepCommand, work: SchedulerState): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     if (job.task === taskStart) {
@@ -820,7 +853,7 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-export function isFullyPromoted(work: Work_, name2: string): boolean {
+export function isFullyPromoted(work: SchedulerState, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(
       r => itemAt(work.resources, r, '429:11').name === name2 && itemAt(work.resources, r, '429:46').next === promoted
@@ -828,3 +861,7 @@ export function isFullyPromoted(work: Work_, name2: string): boolean {
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))
 }
+
+// The serialised names, for programs that import them.
+export type Deed = StepCommand
+export const DeedShape = StepCommandShape

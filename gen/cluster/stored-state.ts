@@ -8,8 +8,8 @@ import { List, maker, mapOf } from '../../src/core/value.ts'
 import { noEdits } from '../cluster/edits.ts'
 import type { Configuration, Replica } from '../cluster/messages.ts'
 import type { Revision } from '../cluster/revisions.ts'
-import type { Cib, Failures, NodeEntry } from '../policy/cib.ts'
-import { type Block, boolValue, emptyContext, merged } from '../policy/values.ts'
+import type { Cib, FailCountEntry, NodeEntry } from '../policy/cib.ts'
+import { type NameValueSet, boolValue, emptyContext, merged } from '../policy/values.ts'
 
 /** How a node starts when its stored state is damaged, or is in the format of an earlier release. */
 
@@ -68,8 +68,8 @@ export function importedConfiguration(old: Replica, compiled: Cib): Configuratio
 
 export function withoutStatus(old: NodeEntry, compiled: Cib): NodeEntry {
   return alter(first(new List<NodeEntry>(compiled.nodes.items.filter(n => n.name === old.name))) ?? old, {
-    transient: List.of<Block>(),
-    failures: List.of<Failures>(),
+    transient: List.of<NameValueSet>(),
+    failures: List.of<FailCountEntry>(),
     peer: null,
   })
 }

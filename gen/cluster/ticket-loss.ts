@@ -22,11 +22,11 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { isAction, lastAction, mayRun, mayStillBePromoted } from '../cluster/history-entries.ts'
-import { type Own, nodeHistoryOf } from '../cluster/outcomes.ts'
+import { type NodeHistory, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { type Step, inFlight, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
-import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
+import type { Cib, History, NodeEntry, OpHistoryEntry, Ticket } from '../policy/cib.ts'
 import { oppositesIn, waitingIn } from '../policy/constraints/unowned.ts'
 import {
   exitOk,
@@ -40,7 +40,7 @@ import {
   taskStart,
   taskStop,
 } from '../policy/ocf.ts'
-import { type Work_, promoted, started } from '../policy/state.ts'
+import { type SchedulerState, promoted, started } from '../policy/state.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 
 /**
@@ -179,7 +179,7 @@ export function assumingPromoted(cib: Cib): Cib {
   const names = dependentsOfAll(cib, lost)
   let nodes: List<NodeEntry> = cib.nodes
   for (const n of indices(nodes).items) {
-    let own: Own = nodeHistoryOf(itemAt(nodes, n, '90:29'))
+    let own: NodeHistory = nodeHistoryOf(itemAt(nodes, n, '90:29'))
     for (const i2 of indices(own.histories).items.filter(i => has(names, itemAt(own.histories, i, '91:55').name))) {
       const entries = itemAt(own.histories, i2, '92:21').outcomes
       const demotion = lastAction(entries)
@@ -191,7 +191,9 @@ export function assumingPromoted(cib: Cib): Cib {
                 own.histories,
                 i2,
                 alter(itemAt(own.histories, i2, '94:9'), {
-                  outcomes: List.of<Outcome>(alter(demotion, { task: taskPromote, status: statusDone, code: exitOk })),
+                  outcomes: List.of<OpHistoryEntry>(
+                    alter(demotion, { task: taskPromote, status: statusDone, code: exitOk }),
+                  ),
                 }),
                 '94:9',
               ),
@@ -209,8 +211,8 @@ export function assumingPromoted(cib: Cib): Cib {
   return alter(cib, { nodes })
 }
 
-export function atWorst(outcomes: List<Outcome>): List<Outcome> {
-  return new List<Outcome>(
+export function atWorst(outcomes: List<OpHistoryEntry>): List<OpHistoryEntry> {
+  return new List<OpHistoryEntry>(
     outcomes.items.filter(o => o.status !== statusPending || o.task !== taskMonitor && isAction(o.task)).map(
       o => o.status !== statusPending
         ? o
@@ -319,7 +321,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
  * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding end of a role, and no dependent
  * resource that is active or unprobed.
  */
-export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
+export function isVacated(work: SchedulerState, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
     !work.hosts.items.some(host => host.unclean) &&
     !endsAnyRole(steps) &&
@@ -329,7 +331,7 @@ export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: s
 /**
  * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
  */
-export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
+export function isIdle(work: SchedulerState, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
   const least2: number = t.role === promoted ? promoted : started
   return !work.resources.items.some(
@@ -404,7 +406,7 @@ export function afterOpposites(
  * Removes the starts and promotions of resources whose opposite may be active. The scheduler holds back only an inactive resource, and
  * would recover one whose probe has failed.
  */
-export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
   let held: SortedSet<number> = emptySet<number>()
   for (const t of waitingIn(work).items) {
     const names = dependents(work.cib, t)
@@ -423,12 +425,12 @@ export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
  * that one.
  */
-export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
+export function handsOver(work: SchedulerState, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && endsAnyRole(steps)
 }
 
 /** The same for the fencing of a node, which implies the stops there. */
-export function handsOverByFencing(work: Work_, steps: SortedMap<number, Step>): boolean {
+export function handsOverByFencing(work: SchedulerState, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 &&
     steps.values.some(s => s.deed.kind === 'Fences' && !given(s.deed, it => it.kind === 'Fences' && it.action === 'on'))
 }

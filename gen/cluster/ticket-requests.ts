@@ -3,7 +3,7 @@
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, maker, same } from '../../src/core/value.ts'
-import { type Grant, type Order, OrderShape } from '../cluster/messages.ts'
+import { type ClusterRequest, ClusterRequestShape, type Grant } from '../cluster/messages.ts'
 import { ticketMembersProtocol } from '../cluster/versions.ts'
 
 /** Converts the requests of the ticket member on the same machine, and those of operators, to cluster requests. */
@@ -28,7 +28,7 @@ export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'Act
 
 /** `OlderRing`: a node of an earlier release may host a member of which the others know nothing. */
 export type HandDecision =
-  | Rec & { readonly kind: 'OrderByHand'; readonly order: Order }
+  | Rec & { readonly kind: 'OrderByHand'; readonly order: ClusterRequest }
   | Rec & { readonly kind: 'ManagedByMember' }
   | Rec & { readonly kind: 'OlderRing' }
   | Rec & { readonly kind: 'NotGrantedHere' }
@@ -62,26 +62,31 @@ export const HandDecisionShape: EnumShape = {
   kind: 'enum',
   name: 'HandDecision',
   cases: [
-    { name: 'OrderByHand', fields: [{ name: 'order', shape: OrderShape }] },
+    { name: 'OrderByHand', fields: [{ name: 'order', shape: ClusterRequestShape }] },
     { name: 'ManagedByMember', fields: [] },
     { name: 'OlderRing', fields: [] },
     { name: 'NotGrantedHere', fields: [] },
   ],
 }
 
-const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
+const LeaseTicket$ = maker<ClusterRequest>('kind', 'ticket', 'validFor', 'standby')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ManagedByMember$ = maker<HandDecision>('kind')
 const OrderByHand$ = maker<HandDecision>('kind', 'order')
 const OlderRing$ = maker<HandDecision>('kind')
 const NotGrantedHere$ = maker<HandDecision>('kind')
-const Barrier$ = maker<Order>('kind')
-const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
+const Barrier$ = maker<ClusterRequest>('kind')
+const SetTicketStandby$ = maker<ClusterRequest>('kind', 'ticket', 'on')
 
 /**
  * `validFor` is the remainder of the lease when the request arrives. A grant without a lease lasts while the cluster runs.
  */
-export function ticketOrder(ticket: string, granted: boolean, standby: boolean, validFor: number | null): Order {
+export function ticketOrder(
+  ticket: string,
+  granted: boolean,
+  standby: boolean,
+  validFor: number | null,
+): ClusterRequest {
   if (validFor !== null) {
     if (granted && validFor > 0) {
       return LeaseTicket$({ kind: 'LeaseTicket', ticket, validFor, standby })
@@ -97,7 +102,7 @@ export function ticketOrder(ticket: string, granted: boolean, standby: boolean, 
 }
 
 /** The ticket's entry in `Cib.tickets` after this request: whether it is on standby, or `None` if it is revoked. */
-export function entryAfter(order: Order): boolean | null {
+export function entryAfter(order: ClusterRequest): boolean | null {
   if (order.kind === 'LeaseTicket') {
     const { standby } = order
     return standby
@@ -123,7 +128,7 @@ export function isInEffect(now: TicketSituation, done2: TicketSituation | null):
 /**
  * Whether the answer reports that the resources have stopped. `vacant` is the controller's entry for the ticket.
  */
-export function answersStopped(order: Order, vacant: boolean | null): boolean | null {
+export function answersStopped(order: ClusterRequest, vacant: boolean | null): boolean | null {
   return entryAfter(order) === false ? null : vacant ?? false
 }
 

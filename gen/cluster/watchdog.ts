@@ -46,8 +46,8 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
   type Cluster,
+  type ControllerMessage,
   type Departing,
   DepartingShape,
   type Reconfigured,
@@ -104,15 +104,15 @@ export type WatchdogStarved = Rec & { readonly kind: 'WatchdogStarved'; readonly
  * The reason why a cluster does not use watchdogs. With `TwoNodes`, neither is a majority alone, so the loss of one would reset the
  * other.
  */
-export type Hindrance = 'NoTimeout' | 'NoFencing' | 'QuorumIgnored' | 'Maintenance' | 'TwoNodes'
+export type DisabledReason = 'NoTimeout' | 'NoFencing' | 'QuorumIgnored' | 'Maintenance' | 'TwoNodes'
 
 /**
  * The CIB's settings for watchdog fencing. `hosts` are its ring nodes. With a negative `timeout`, each node's own deadline is used.
  */
-export type Terms = Rec & {
+export type WatchdogSettings = Rec & {
   readonly timeout: number
   readonly hosts: SortedSet<NodeId>
-  readonly hindrance: Hindrance | null
+  readonly hindrance: DisabledReason | null
 }
 
 /** A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced. */
@@ -133,9 +133,10 @@ export const WatchdogStarvedShape: RecordShape = {
   fields: [{ name: 'fenced', shape: { kind: 'bool' } }],
 }
 
-export const HindranceShape: EnumShape = {
+export const DisabledReasonShape: EnumShape = {
   kind: 'enum',
   name: 'Hindrance',
+  source: 'DisabledReason',
   cases: [
     { name: 'NoTimeout', fields: [] },
     { name: 'NoFencing', fields: [] },
@@ -145,14 +146,15 @@ export const HindranceShape: EnumShape = {
   ],
 }
 
-export const TermsShape: RecordShape = {
+export const WatchdogSettingsShape: RecordShape = {
   kind: 'record',
   name: 'Terms',
+  source: 'WatchdogSettings',
   tag: false,
   fields: [
     { name: 'timeout', shape: { kind: 'duration' } },
     { name: 'hosts', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'hindrance', shape: { kind: 'option', of: HindranceShape } },
+    { name: 'hindrance', shape: { kind: 'option', of: DisabledReasonShape } },
   ],
 }
 
@@ -163,7 +165,7 @@ export const DeadlineShape: RecordShape = {
   fields: [{ name: 'seq', shape: { kind: 'int' } }, { name: 'after', shape: { kind: 'duration' } }],
 }
 
-const Terms$ = maker<Terms>('timeout', 'hosts', 'hindrance')
+const WatchdogSettings$ = maker<WatchdogSettings>('timeout', 'hosts', 'hindrance')
 const beat$ = maker<Named>('kind')
 const held$ = maker<Named>('kind')
 const asked$ = maker<Named>('kind')
@@ -172,19 +174,23 @@ const FeedWatchdog$ = maker<FeedWatchdog>('kind')
 const WatchdogStarved$ = maker<WatchdogStarved>('kind', 'fenced')
 const ArmWatchdog$ = maker<ArmWatchdog>('kind')
 const ResetOver$ = maker<ResetOver>('kind', 'node', 'done')
-const Heartbeat$ = maker<CibWord>('kind', 'ring', 'deadline')
+const Heartbeat$ = maker<ControllerMessage>('kind', 'ring', 'deadline')
 const Announce$ = maker<Announce>('kind', 'word')
 const DisarmWatchdog$ = maker<DisarmWatchdog>('kind')
 const wait$ = maker<Wait>('kind', 'node')
-const AwaitsReset$ = maker<CibWord>('kind', 'ring', 'node', 'time')
-const Waited$ = maker<CibWord>('kind', 'ring', 'node')
+const ResetWaitRequest$ = maker<ControllerMessage>('kind', 'ring', 'node', 'time')
+const ResetWaitDone$ = maker<ControllerMessage>('kind', 'ring', 'node')
 const Deadline$ = maker<Deadline>('seq', 'after')
-const HeartbeatAck$ = maker<CibWord>('kind', 'ring', 'node')
+const HeartbeatAck$ = maker<ControllerMessage>('kind', 'ring', 'node')
 const SelfFencing$ = maker<SelfFencing>('kind', 'nodes')
 
-export const noWatchdogSettings: Terms = Terms$({ timeout: 0, hosts: emptySet<NodeId>(), hindrance: 'NoTimeout' })
+export const noWatchdogSettings: WatchdogSettings = WatchdogSettings$({
+  timeout: 0,
+  hosts: emptySet<NodeId>(),
+  hindrance: 'NoTimeout',
+})
 
-export function watchdogSettingsOf(cluster: Cluster): Terms {
+export function watchdogSettingsOf(cluster: Cluster): WatchdogSettings {
   const given2 = merged(cluster.cib.settings, emptyContext)
   const timeout = durationValue(
     given2,
@@ -196,12 +202,12 @@ export function watchdogSettingsOf(cluster: Cluster): Terms {
     return alter(noWatchdogSettings, { hosts })
   }
   const options = optionsOf(cluster.cib)
-  const hindrance: Hindrance | null = (!options.fencing
+  const hindrance: DisabledReason | null = (!options.fencing
     ? 'NoFencing'
     : options.policy === 'Ignore'
         ? 'QuorumIgnored'
-        : size(hosts) === 2 ? 'TwoNodes' : options.maintenance ? 'Maintenance' : null) as Hindrance | null
-  return Terms$({ timeout: int(timeout * 1, '52:36'), hosts, hindrance })
+        : size(hosts) === 2 ? 'TwoNodes' : options.maintenance ? 'Maintenance' : null) as DisabledReason | null
+  return WatchdogSettings$({ timeout: int(timeout * 1, '52:36'), hosts, hindrance })
 }
 
 /**
@@ -214,11 +220,11 @@ export function deadlineOf(lease: number, device: number): number {
 }
 
 /** Whether a node with this deadline can be fenced by its watchdog. */
-export function fits(terms: Terms, deadline2: number): boolean {
+export function fits(terms: WatchdogSettings, deadline2: number): boolean {
   return terms.hindrance === null && (terms.timeout < 0 || deadline2 <= terms.timeout)
 }
 
-export function isMajority(some: SortedSet<NodeId>, terms: Terms): boolean {
+export function isMajority(some: SortedSet<NodeId>, terms: WatchdogSettings): boolean {
   return 2 * size(intersect(some, terms.hosts)) > size(terms.hosts)
 }
 
@@ -236,7 +242,7 @@ export interface WatchdogConfig {
 export interface WatchdogState {
   readonly phase: WatchdogPhase
   /** The settings of the current CIB. */
-  readonly terms: Terms
+  readonly terms: WatchdogSettings
   /** The current ring. */
   readonly current: Ring
   /** For each member, the number of heartbeats that it has not acknowledged. */
@@ -520,7 +526,7 @@ const sitesOfWatchdog: readonly Site[] = [
 
 const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
   state: [
-    { name: 'terms', shape: TermsShape, durable: false },
+    { name: 'terms', shape: WatchdogSettingsShape, durable: false },
     { name: 'current', shape: RingShape, durable: false },
     { name: 'owed', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'serving', shape: { kind: 'bool' }, durable: false },
@@ -591,7 +597,7 @@ export interface WatchdogWitnessConfig {}
 
 export interface WatchdogWitnessState {
   /** The settings of the current CIB. */
-  readonly rules: Terms
+  readonly rules: WatchdogSettings
   /** The current ring. */
   readonly installed: Ring
   /** Its members. */
@@ -695,7 +701,7 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
   state.waiting = x.wrote(11, put(state.waiting, node, state.witnesses))
   x.emit(Announce$({
     kind: 'Announce',
-    word: AwaitsReset$({
+    word: ResetWaitRequest$({
       kind: 'AwaitsReset',
       ring: state.installed,
       node,
@@ -706,7 +712,7 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
 
 function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
   const { state } = x
-  x.emit(Announce$({ kind: 'Announce', word: Waited$({ kind: 'Waited', ring: state.installed, node }) }))
+  x.emit(Announce$({ kind: 'Announce', word: ResetWaitDone$({ kind: 'Waited', ring: state.installed, node }) }))
 }
 
 function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from: from2 }: Announced): void {
@@ -816,7 +822,7 @@ const sitesOfWatchdogWitness: readonly Site[] = [
 
 const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {
   state: [
-    { name: 'rules', shape: TermsShape, durable: false },
+    { name: 'rules', shape: WatchdogSettingsShape, durable: false },
     { name: 'installed', shape: RingShape, durable: false },
     { name: 'witnesses', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'decisive', shape: { kind: 'bool' }, durable: false },
@@ -858,3 +864,9 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   step: (context, state, input, watch) => takeStep(rulesOfWatchdogWitness, context, state, input, watch),
   quick: quickStep(rulesOfWatchdogWitness, copyOfWatchdogWitness),
 }
+
+// The serialised names, for programs that import them.
+export type Hindrance = DisabledReason
+export const HindranceShape = DisabledReasonShape
+export type Terms = WatchdogSettings
+export const TermsShape = WatchdogSettingsShape

@@ -44,7 +44,7 @@ import {
   CpgReasonShape,
   type Deliver,
   DeliverShape,
-  type FragmentPlace,
+  type FragmentPosition,
   type GroupPid,
   type Multicast,
   MulticastShape,
@@ -557,9 +557,9 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
         if (!x.asked(31, result === 'Ok')) return x.refuse(31) // the message is too large, or the send queue is full
         state.owed = x.wrote(32, int(int(state.owed + whole, '167:17') + int(size(all) * overhead, '167:32'), '167:17'))
         for (const i of indices(all).items) {
-          const place: FragmentPlace = (i === 0
+          const place: FragmentPosition = (i === 0
             ? 'FirstFragment'
-            : int(i + 1, '169:60') < size(all) ? 'NextFragment' : 'LastFragment') as FragmentPlace
+            : int(i + 1, '169:60') < size(all) ? 'NextFragment' : 'LastFragment') as FragmentPosition
           sendOrHold(
             x,
             GroupFragmentOf$({
@@ -810,7 +810,7 @@ function deliver(
 /**
  * Reassembles a message, except for clients that joined after its first fragment. `GroupFragment` is a decoded `GroupFragmentOf`.
  */
-function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {
+function collect(x: CpgWork, who: Process, place: FragmentPosition, body2: string, bytes: number): void {
   const { self, state } = x
   if (x.asked(14, who.node === self)) {
     state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '284:42') - overhead, '284:42')))

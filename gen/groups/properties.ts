@@ -39,24 +39,24 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
-  type CameAlong,
-  CameAlongShape,
-  type Cast,
-  CastShape,
   type Dropped,
   DroppedShape,
-  type Judged,
-  JudgedShape,
+  type ExchangeDecided,
+  ExchangeDecidedShape,
+  type FilterSend,
+  FilterSendShape,
+  type FilterTransitional,
+  FilterTransitionalShape,
   type Position,
   PositionShape,
   type Published,
   PublishedShape,
   type Received,
   ReceivedShape,
+  type RejoinWithState,
+  RejoinWithStateShape,
   type Restarted,
   RestartedShape,
-  type Returns,
-  ReturnsShape,
   type ToGroup,
   ToGroupShape,
 } from '../groups/view-filter-messages.ts'
@@ -260,18 +260,18 @@ function copyOfSynchrony(state: SynchronyState): Open<SynchronyState> {
 function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
   return match<string, Reaction<SynchronyWork>>(name)
     .with('start', () => () => {})
-    .with('CameAlong', () => (x, { body, at }) => onCameAlong(x, body as CameAlong, at))
+    .with('CameAlong', () => (x, { body, at }) => onFilterTransitional(x, body as FilterTransitional, at))
     .with('Published', () => (x, { body, at }) => onPublished(x, body as Published, at))
-    .with('Cast', () => (x, { body, at }) => onCast(x, body as Cast, at))
+    .with('Cast', () => (x, { body, at }) => onFilterSend(x, body as FilterSend, at))
     .with('Received', () => (x, { body, at }) => onReceived(x, body as Received, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('Restarted', () => (x, { body, at }) => onRestarted(x, body as Restarted, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
-    .with('Returns', () => (x, { body, at }) => onReturns(x, body as Returns, at))
+    .with('Returns', () => (x, { body, at }) => onRejoinWithState(x, body as RejoinWithState, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): void {
+function onFilterTransitional(x: SynchronyWork, { members }: FilterTransitional, node: NodeId): void {
   const { state } = x
   for (const [group, h] of pairs(state.groups)) {
     state.groups = x.wrote(
@@ -354,7 +354,7 @@ function onPublished(x: SynchronyWork, { event, group }: Published, node: NodeId
   }
 }
 
-function onCast(x: SynchronyWork, { message, group }: Cast, node: NodeId): void {
+function onFilterSend(x: SynchronyWork, { message, group }: FilterSend, node: NodeId): void {
   if (!x.asked(22, message.kind === 'App')) return x.refuse(22) // the message belongs to the exchange
   x.assert(23, 'saysWhenOpen', has(historyOf(x, group).open, node))
 }
@@ -407,7 +407,7 @@ function onUnrecorded(x: SynchronyWork, node: NodeId): void {
 }
 
 /** A process that rejoins has the state of that view, and only itself as company. */
-function onReturns(x: SynchronyWork, { known: view, group }: Returns, node: NodeId): void {
+function onRejoinWithState(x: SynchronyWork, { known: view, group }: RejoinWithState, node: NodeId): void {
   const { state } = x
   let h: GroupHistory = historyOf(x, group)
   h = alter(h, {
@@ -612,13 +612,13 @@ export const Synchrony: Machine<SynchronyConfig, SynchronyState> = {
   timers: [],
   receives: [],
   hears: [
-    CameAlongShape,
+    FilterTransitionalShape,
     PublishedShape,
-    CastShape,
+    FilterSendShape,
     ReceivedShape,
     RestartedShape,
     UnrecordedShape,
-    ReturnsShape,
+    RejoinWithStateShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
   sends: [],
@@ -907,12 +907,12 @@ function copyOfSameVerdict(state: SameVerdictState): Open<SameVerdictState> {
 function reactOfSameVerdict(name: string): Reaction<SameVerdictWork> {
   return match<string, Reaction<SameVerdictWork>>(name)
     .with('start', () => () => {})
-    .with('Judged', () => (x, { body, at }) => onJudged(x, body as Judged, at))
+    .with('Judged', () => (x, { body, at }) => onExchangeDecided(x, body as ExchangeDecided, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecordedOfSameVerdict(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onJudged(x: SameVerdictWork, { at: at2, foreign, group }: Judged, node: NodeId): void {
+function onExchangeDecided(x: SameVerdictWork, { at: at2, foreign, group }: ExchangeDecided, node: NodeId): void {
   const { state } = x
   if (x.asked(0, !same(get(state.stamps, group), at2))) {
     state.verdicts = x.wrote(1, put(state.verdicts, group, emptyMap<NodeId, SortedSet<NodeId>>()))
@@ -974,7 +974,7 @@ export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
   state: rulesOfSameVerdict.state,
   timers: [],
   receives: [],
-  hears: [JudgedShape, UnrecordedShape],
+  hears: [ExchangeDecidedShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfSameVerdict,

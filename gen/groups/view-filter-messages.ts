@@ -33,9 +33,9 @@ export type Outcome =
 export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
 
 /** `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it. */
-export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage; readonly group: string }
+export type FilterSend = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage; readonly group: string }
 
-export type Heard = Rec & {
+export type FilterDeliver = Rec & {
   readonly kind: 'Heard'
   readonly message: GroupMessage
   readonly from: NodeId
@@ -43,7 +43,11 @@ export type Heard = Rec & {
 }
 
 /** From the ring, in order with deliveries: the transitional configuration, and then the regular one. */
-export type CameAlong = Rec & { readonly kind: 'CameAlong'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
+export type FilterTransitional = Rec & {
+  readonly kind: 'CameAlong'
+  readonly ring: Ring
+  readonly members: SortedSet<NodeId>
+}
 
 export type RingInstalled = Rec & {
   readonly kind: 'RingInstalled'
@@ -62,7 +66,7 @@ export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string; r
  */
 export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup'; readonly group: string }
 
-export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId; readonly group: string }
+export type RejoinWithState = Rec & { readonly kind: 'Returns'; readonly known: ViewId; readonly group: string }
 
 export type Restarted = Rec & { readonly kind: 'Restarted'; readonly group: string }
 
@@ -70,7 +74,7 @@ export type Restarted = Rec & { readonly kind: 'Restarted'; readonly group: stri
 export type Gone = Rec & { readonly kind: 'Gone'; readonly group: string }
 
 /** From the administrator: the part that contains this node continues. */
-export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId; readonly group: string }
+export type NameWinner = Rec & { readonly kind: 'Name'; readonly winner: NodeId; readonly group: string }
 
 /**
  * From the controller: these absent nodes were fenced or have shut down, since they were last in a ring with this node.
@@ -108,7 +112,7 @@ export type Published = Rec & {
 }
 
 /** For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part. */
-export type Judged = Rec & {
+export type ExchangeDecided = Rec & {
   readonly kind: 'Judged'
   readonly at: Stamp
   readonly foreign: SortedSet<NodeId>
@@ -116,7 +120,7 @@ export type Judged = Rec & {
 }
 
 /** A quorum result that is held until its ring is installed. */
-export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
+export type EarlyQuorum = Rec & { readonly ring: Ring; readonly quorate: boolean }
 
 export const ReasonShape: EnumShape = {
   kind: 'enum',
@@ -146,16 +150,18 @@ export const CauseShape: EnumShape = {
   cases: [{ name: 'WasBehind', fields: [] }, { name: 'WasNotSteady', fields: [] }, { name: 'WasNotNamed', fields: [] }],
 }
 
-export const CastShape: RecordShape = {
+export const FilterSendShape: RecordShape = {
   kind: 'record',
   name: 'Cast',
+  source: 'FilterSend',
   tag: true,
   fields: [{ name: 'message', shape: GroupMessageShape }, { name: 'group', shape: { kind: 'text' } }],
 }
 
-export const HeardShape: RecordShape = {
+export const FilterDeliverShape: RecordShape = {
   kind: 'record',
   name: 'Heard',
+  source: 'FilterDeliver',
   tag: true,
   fields: [
     { name: 'message', shape: GroupMessageShape },
@@ -164,9 +170,10 @@ export const HeardShape: RecordShape = {
   ],
 }
 
-export const CameAlongShape: RecordShape = {
+export const FilterTransitionalShape: RecordShape = {
   kind: 'record',
   name: 'CameAlong',
+  source: 'FilterTransitional',
   tag: true,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
@@ -199,9 +206,10 @@ export const LeaveGroupShape: RecordShape = {
   fields: [{ name: 'group', shape: { kind: 'text' } }],
 }
 
-export const ReturnsShape: RecordShape = {
+export const RejoinWithStateShape: RecordShape = {
   kind: 'record',
   name: 'Returns',
+  source: 'RejoinWithState',
   tag: true,
   fields: [{ name: 'known', shape: ViewIdShape }, { name: 'group', shape: { kind: 'text' } }],
 }
@@ -220,9 +228,10 @@ export const GoneShape: RecordShape = {
   fields: [{ name: 'group', shape: { kind: 'text' } }],
 }
 
-export const NameShape: RecordShape = {
+export const NameWinnerShape: RecordShape = {
   kind: 'record',
   name: 'Name',
+  source: 'NameWinner',
   tag: true,
   fields: [{ name: 'winner', shape: { kind: 'node' } }, { name: 'group', shape: { kind: 'text' } }],
 }
@@ -286,9 +295,10 @@ export const PublishedShape: RecordShape = {
   ],
 }
 
-export const JudgedShape: RecordShape = {
+export const ExchangeDecidedShape: RecordShape = {
   kind: 'record',
   name: 'Judged',
+  source: 'ExchangeDecided',
   tag: true,
   fields: [
     { name: 'at', shape: StampShape },
@@ -297,9 +307,10 @@ export const JudgedShape: RecordShape = {
   ],
 }
 
-export const EarlyShape: RecordShape = {
+export const EarlyQuorumShape: RecordShape = {
   kind: 'record',
   name: 'Early',
+  source: 'EarlyQuorum',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'quorate', shape: { kind: 'bool' } }],
 }
@@ -313,3 +324,19 @@ export function later(a: ViewId, b: ViewId): boolean {
     ? a.lineage.ring.seq > b.lineage.ring.seq
     : a.lineage.round !== b.lineage.round ? a.lineage.round > b.lineage.round : a.generation > b.generation
 }
+
+// The serialised names, for programs that import them.
+export type Cast = FilterSend
+export const CastShape = FilterSendShape
+export type Heard = FilterDeliver
+export const HeardShape = FilterDeliverShape
+export type CameAlong = FilterTransitional
+export const CameAlongShape = FilterTransitionalShape
+export type Returns = RejoinWithState
+export const ReturnsShape = RejoinWithStateShape
+export type Name = NameWinner
+export const NameShape = NameWinnerShape
+export type Judged = ExchangeDecided
+export const JudgedShape = ExchangeDecidedShape
+export type Early = EarlyQuorum
+export const EarlyShape = EarlyQuorumShape

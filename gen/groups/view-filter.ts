@@ -47,26 +47,26 @@ import {
   whyNot,
 } from '../groups/view-filter-decision.ts'
 import {
-  type CameAlong,
-  CameAlongShape,
-  type Cast,
-  CastShape,
   type Cause,
   type Dropped,
   DroppedShape,
-  type Early,
-  EarlyShape,
+  type EarlyQuorum,
+  EarlyQuorumShape,
   type Event,
+  type ExchangeDecided,
+  ExchangeDecidedShape,
+  type FilterDeliver,
+  FilterDeliverShape,
+  type FilterSend,
+  FilterSendShape,
+  type FilterTransitional,
+  FilterTransitionalShape,
   type Gone,
   GoneShape,
-  type Heard,
-  HeardShape,
-  type Judged,
-  JudgedShape,
   type LeaveGroup,
   LeaveGroupShape,
-  type Name,
-  NameShape,
+  type NameWinner,
+  NameWinnerShape,
   type NodesDown,
   NodesDownShape,
   type Position,
@@ -77,10 +77,10 @@ import {
   type Reason,
   type Received,
   ReceivedShape,
+  type RejoinWithState,
+  RejoinWithStateShape,
   type Restarted,
   RestartedShape,
-  type Returns,
-  ReturnsShape,
   type RingInstalled,
   RingInstalledShape,
   type ToGroup,
@@ -165,13 +165,13 @@ const { int, itemAt, valueAt } = partialOps(file)
 
 const Ring$ = maker<Ring>('rep', 'seq')
 const Enters$ = maker<GroupMessage>('kind')
-const Cast$ = maker<Cast>('kind', 'message', 'group')
+const FilterSend$ = maker<FilterSend>('kind', 'message', 'group')
 const View$ = maker<View>('id', 'members', 'joined', 'left')
 const Leaves$ = maker<GroupMessage>('kind', 'incarnation')
 const App$ = maker<GroupMessage>('kind', 'view', 'body')
 const Dropped$ = maker<Dropped>('kind', 'bodies', 'group')
 const Ready$ = maker<GroupMessage>('kind', 'at')
-const Early$ = maker<Early>('ring', 'quorate')
+const EarlyQuorum$ = maker<EarlyQuorum>('ring', 'quorate')
 const Named$ = maker<GroupMessage>('kind', 'at', 'winner')
 const Gone$ = maker<Gone>('kind', 'group')
 const Received$ = maker<Received>('kind', 'view', 'body', 'from', 'group')
@@ -182,7 +182,7 @@ const Exchange$ = maker<Exchange>('at', 'reports', 'named', 'down', 'witnessed')
 const Report$ = maker<Report>('at', 'incarnation', 'standing', 'view', 'company', 'memory', 'quorate', 'steady')
 const State$ = maker<GroupMessage>('kind', 'report')
 const Down$ = maker<GroupMessage>('kind', 'at', 'nodes', 'witnessed')
-const Judged$ = maker<Judged>('kind', 'at', 'foreign', 'group')
+const ExchangeDecided$ = maker<ExchangeDecided>('kind', 'at', 'foreign', 'group')
 const Halted$ = maker<FilterStage>('kind', 'reason')
 const Blocks$ = maker<Event>('kind', 'reason')
 const Storing$ = maker<FilterStage>('kind', 'coming', 'ready', 'cause', 'superseded')
@@ -239,7 +239,7 @@ export interface ViewFilterState {
   /** Whether the current ring is quorate, or `None` while that is unknown. */
   readonly verdict: boolean | null
   /** A quorum result that arrived before its ring. */
-  readonly early: Early | null
+  readonly early: EarlyQuorum | null
   /**
    * True between the transitional and the regular configuration. Deliveries still belong to the old view, and new messages wait.
    */
@@ -310,17 +310,17 @@ function copy(state: ViewFilterState): Open<ViewFilterState> {
 function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
   return match<string, Reaction<ViewFilterWork>>(name)
     .with('Restarted', () => (x, { body }) => onRestarted(x, body as Restarted))
-    .with('Returns', () => (x, { body }) => onReturns(x, body as Returns))
+    .with('Returns', () => (x, { body }) => onRejoinWithState(x, body as RejoinWithState))
     .with('LeaveGroup', () => (x, { body }) => onLeaveGroup(x, body as LeaveGroup))
     .with('ToGroup', () => (x, { body }) => onToGroup(x, body as ToGroup))
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('start', () => x => onStart(x))
-    .with('CameAlong', () => (x, { body }) => onCameAlong(x, body as CameAlong))
+    .with('CameAlong', () => (x, { body }) => onFilterTransitional(x, body as FilterTransitional))
     .with('RingInstalled', () => (x, { body }) => onRingInstalled(x, body as RingInstalled))
     .with('Quorum', () => (x, { body }) => onQuorum(x, body as Quorum))
     .with('NodesDown', () => (x, { body }) => onNodesDown(x, body as NodesDown))
-    .with('Name', () => (x, { body }) => onName(x, body as Name))
-    .with('Heard', () => (x, { body }) => onHeard(x, body as Heard))
+    .with('Name', () => (x, { body }) => onNameWinner(x, body as NameWinner))
+    .with('Heard', () => (x, { body }) => onFilterDeliver(x, body as FilterDeliver))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -345,14 +345,14 @@ function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
     ),
   )
   dropPending(x, group)
-  x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
+  x.emit(FilterSend$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
 }
 
 /**
  * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
  * any view stored after its own. (spec/groups/view-filter-process.mu)
  */
-function onReturns(x: ViewFilterWork, { known: id, group }: Returns): void {
+function onRejoinWithState(x: ViewFilterWork, { known: id, group }: RejoinWithState): void {
   const { self, state } = x
   open(x, group)
   if (!x.asked(60, get(state.filters, group) !== null)) return x.refuse(60) // only a process that left can rejoin
@@ -382,7 +382,7 @@ function onReturns(x: ViewFilterWork, { known: id, group }: Returns): void {
         break matched
       }
     }
-    x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
   } else {}
 }
 
@@ -393,7 +393,7 @@ function onLeaveGroup(x: ViewFilterWork, { group }: LeaveGroup): void {
   const f = get(state.filters, group)
   if (f !== null) {
     if (!x.asked(65, among<Standing>(f.standing, 'Clean', 'Active'))) return x.refuse(65) // it is not in the group
-    x.emit(Cast$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: f.incarnation }), group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: f.incarnation }), group }))
   } else {}
 }
 
@@ -418,7 +418,7 @@ function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
         const v = f.view
         if (v !== null) {
           if (!x.asked(69, isInView(f) && !state.closing)) return x.refuse(69) // it waits for the next view
-          x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }), group }))
+          x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }), group }))
         } else {}
         break matched
       }
@@ -440,7 +440,7 @@ function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   const f = get(state.filters, saved.group)
   if (f !== null) {
     if (!x.asked(73, same(f.exchange.at, saved.at))) return x.refuse(73) // another exchange has begun
-    x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: saved.at }), group: saved.group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: saved.at }), group: saved.group }))
   } else {}
 }
 
@@ -474,7 +474,7 @@ function onStart(x: ViewFilterWork): void {
   state.memoryOwner = x.wrote(84, config.firstName)
 }
 
-function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
+function onFilterTransitional(x: ViewFilterWork, { members: along }: FilterTransitional): void {
   const { config, self, state } = x
   if (!x.asked(85, config.enabled || config.opens)) return x.refuse(85) // this node has no group with views
   state.closing = x.wrote(86, true)
@@ -528,7 +528,7 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
 
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
-  state.early = x.wrote(97, Early$({ ring, quorate }))
+  state.early = x.wrote(97, EarlyQuorum$({ ring, quorate }))
   if (!x.asked(98, same(ring, state.filterRing))) return x.refuse(98) // of another ring
   const before2 = state.verdict
   recordQuorum(x, quorate)
@@ -553,7 +553,7 @@ function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
   }
 }
 
-function onName(x: ViewFilterWork, { winner: who, group }: Name): void {
+function onNameWinner(x: ViewFilterWork, { winner: who, group }: NameWinner): void {
   const { state } = x
   if (!x.asked(102, get(state.filters, group) !== null)) return x.refuse(102) // nothing is blocked here
   const f = get(state.filters, group)
@@ -562,11 +562,11 @@ function onName(x: ViewFilterWork, { winner: who, group }: Name): void {
     if (!x.asked(103, f.stage.kind === 'Halted' || size(contenders(f.stage)) !== 0)) return x.refuse(103)
     // the named node has no state to continue from
     if (!x.asked(104, isEligible(f.exchange, who) || has(contenders(f.stage), who))) return x.refuse(104)
-    x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: f.exchange.at, winner: who }), group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: Named$({ kind: 'Named', at: f.exchange.at, winner: who }), group }))
   } else {}
 }
 
-function onHeard(x: ViewFilterWork, { message, from: peer, group }: Heard): void {
+function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: FilterDeliver): void {
   const { self, state } = x
   if (!x.asked(105, takesPart(x, peer))) return x.refuse(105) // the sender is not a participant
   if (x.asked(106, size(state.filters) < int(2 * mostViewGroups, '336:24'))) {
@@ -770,7 +770,7 @@ function report(x: ViewFilterWork, group: string): void {
       quorate,
       steady: f.steady,
     })
-    x.emit(Cast$({ kind: 'Cast', message: State$({ kind: 'State', report: mine }), group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: State$({ kind: 'State', report: mine }), group }))
   } else {}
 }
 
@@ -778,7 +778,7 @@ function reportDown(x: ViewFilterWork, group: string): void {
   const { state } = x
   // no decision depends on an absent node
   if (!x.asked(23, size(state.downNodes) !== 0 && isUndecided(x, group))) return
-  x.emit(Cast$({
+  x.emit(FilterSend$({
     kind: 'Cast',
     message: Down$({
       kind: 'Down',
@@ -795,7 +795,7 @@ function decideExchange(x: ViewFilterWork, group: string): void {
   const { config, self, state } = x
   const x2 = valueAt(state.filters, group, '182:13').exchange
   if (!x.asked(24, subset(state.members, keysOf(x2.reports)))) return // some members have not reported
-  x.emit(Judged$({ kind: 'Judged', at: x2.at, foreign: foreignTo(x2, self), group }))
+  x.emit(ExchangeDecided$({ kind: 'Judged', at: x2.at, foreign: foreignTo(x2, self), group }))
   const it = outcomeOf(x2, config.uniqueQuorum)
   if (it.kind === 'Waits') {
     const { reason: why } = it
@@ -841,7 +841,7 @@ function decideExchange(x: ViewFilterWork, group: string): void {
       state.unsavedViews = x.wrote(30, append(state.unsavedViews, UnsavedView$({ group, at: x2.at })))
       x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'ViewFilter', number: 0 }))
     } else {
-      x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: x2.at }), group }))
+      x.emit(FilterSend$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: x2.at }), group }))
     }
   }
 }
@@ -860,7 +860,7 @@ function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: C
     )
     publish(x, group, Installs$({ kind: 'Installs', view: coming }))
     for (const body2 of f.pending.items) {
-      x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }), group }))
+      x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }), group }))
     }
   } else if (x.asked(33, f.standing === 'Active' && mustDiscard(f.view, coming, cause))) {
     state.filters = x.wrote(
@@ -1243,7 +1243,7 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
     { name: 'ringNodes', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'verdict', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
-    { name: 'early', shape: { kind: 'option', of: EarlyShape }, durable: false },
+    { name: 'early', shape: { kind: 'option', of: EarlyQuorumShape }, durable: false },
     { name: 'closing', shape: { kind: 'bool' }, durable: false },
     { name: 'unsavedViews', shape: { kind: 'list', of: UnsavedViewShape }, durable: false },
     { name: 'downNodes', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -1256,17 +1256,17 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
 
 export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   hears: Restarted
-    | Returns
+    | RejoinWithState
     | LeaveGroup
     | ToGroup
     | SaveEnded
-    | CameAlong
+    | FilterTransitional
     | RingInstalled
     | Quorum
     | NodesDown
-    | Name
-    | Heard,
-  emits: Gone | Received | Dropped | Published | Cast | Judged | AwaitSave,
+    | NameWinner
+    | FilterDeliver,
+  emits: Gone | Received | Dropped | Published | FilterSend | ExchangeDecided | AwaitSave,
   messages: never,
 }> = {
   kind: 'machine',
@@ -1280,19 +1280,27 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   receives: [],
   hears: [
     RestartedShape,
-    ReturnsShape,
+    RejoinWithStateShape,
     LeaveGroupShape,
     ToGroupShape,
     SaveEndedShape,
-    CameAlongShape,
+    FilterTransitionalShape,
     RingInstalledShape,
     QuorumShape,
     NodesDownShape,
-    NameShape,
-    HeardShape,
+    NameWinnerShape,
+    FilterDeliverShape,
   ],
   sends: [],
-  emits: [GoneShape, ReceivedShape, DroppedShape, PublishedShape, CastShape, JudgedShape, AwaitSaveShape],
+  emits: [
+    GoneShape,
+    ReceivedShape,
+    DroppedShape,
+    PublishedShape,
+    FilterSendShape,
+    ExchangeDecidedShape,
+    AwaitSaveShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

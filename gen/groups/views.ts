@@ -35,18 +35,18 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
-  type CameAlong,
-  CameAlongShape,
-  type Cast,
-  CastShape,
   type Dropped,
   DroppedShape,
   type Event,
   EventShape,
+  type FilterDeliver,
+  FilterDeliverShape,
+  type FilterSend,
+  FilterSendShape,
+  type FilterTransitional,
+  FilterTransitionalShape,
   type Gone,
   GoneShape,
-  type Heard,
-  HeardShape,
   type LeaveGroup,
   LeaveGroupShape,
   type Position,
@@ -57,10 +57,10 @@ import {
   QuorumShape,
   type Received,
   ReceivedShape,
+  type RejoinWithState,
+  RejoinWithStateShape,
   type Restarted,
   RestartedShape,
-  type Returns,
-  ReturnsShape,
   type RingInstalled,
   RingInstalledShape,
   type ToGroup,
@@ -286,7 +286,7 @@ export const ProcessShape: RecordShape = {
 const ViewAnswer$ = maker<ViewAnswer>('kind', 'client', 'result')
 const Process$ = maker<Process>('client', 'presence')
 const Restarted$ = maker<Restarted>('kind', 'group')
-const Returns$ = maker<Returns>('kind', 'known', 'group')
+const RejoinWithState$ = maker<RejoinWithState>('kind', 'known', 'group')
 const ToGroup$ = maker<ToGroup>('kind', 'body', 'group')
 const ViewEvent$ = maker<ViewEvent>('kind', 'client', 'position', 'event')
 const ViewDeliver$ = maker<ViewDeliver>('kind', 'client', 'view', 'body', 'node')
@@ -294,8 +294,8 @@ const ViewDropped$ = maker<ViewDropped>('kind', 'client', 'count')
 const FilterMcast$ = maker<Payload>('kind', 'group', 'message')
 const OpenedMcast$ = maker<Payload>('kind', 'group', 'participants', 'message')
 const Multicast$ = maker<Multicast>('kind', 'payload')
-const Heard$ = maker<Heard>('kind', 'message', 'from', 'group')
-const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
+const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
+const FilterTransitional$ = maker<FilterTransitional>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
 const LeaveGroup$ = maker<LeaveGroup>('kind', 'group')
@@ -387,7 +387,7 @@ function react(name: string): Reaction<ViewsWork> {
     .with('Received', () => (x, { body }) => onReceived(x, body as Received))
     .with('Dropped', () => (x, { body }) => onDropped(x, body as Dropped))
     .with('Gone', () => (x, { body }) => onGone(x, body as Gone))
-    .with('Cast', () => (x, { body }) => onCast(x, body as Cast))
+    .with('Cast', () => (x, { body }) => onFilterSend(x, body as FilterSend))
     .with('Deliver', () => onlyFor(
       'payload',
       ['FilterMcast', 'OpenedMcast'],
@@ -412,7 +412,7 @@ function onViewJoin(x: ViewsWork, { client, group: name2, view: known, opens }: 
     state.evictedFrom = x.wrote(5, without(state.evictedFrom, setOf<string>([group])))
     x.emit(Restarted$({ kind: 'Restarted', group }))
   } else {
-    x.emit(Returns$({ kind: 'Returns', known, group }))
+    x.emit(RejoinWithState$({ kind: 'Returns', known, group }))
   }
 }
 
@@ -521,7 +521,7 @@ function onGone(x: ViewsWork, { group }: Gone): void {
   } else {}
 }
 
-function onCast(x: ViewsWork, { message, group }: Cast): void {
+function onFilterSend(x: ViewsWork, { message, group }: FilterSend): void {
   const { config, state } = x
   // this node has no first group
   if (!x.asked(26, (group === '' ? config.group : group) !== null)) return x.refuse(26)
@@ -547,14 +547,14 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
     if (payload.kind === 'FilterMcast') {
       const { group: name2, message } = payload
       if (x.asked(29, isConfigured(x, name2))) {
-        x.emit(Heard$({ kind: 'Heard', message, from: peer, group: keyOf(x, name2) }))
+        x.emit(FilterDeliver$({ kind: 'Heard', message, from: peer, group: keyOf(x, name2) }))
         break matched
       }
     }
     if (payload.kind === 'OpenedMcast') {
       const { group: name3, participants: listed, message: message2 } = payload
       if (x.asked(30, config.opens && same(listed, config.listed) && name3 !== '' && !isConfigured(x, name3))) {
-        x.emit(Heard$({ kind: 'Heard', message: message2, from: peer, group: name3 }))
+        x.emit(FilterDeliver$({ kind: 'Heard', message: message2, from: peer, group: name3 }))
         break matched
       }
     }
@@ -568,7 +568,7 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
 /** This machine forwards configuration changes, so that the filter receives them in order with the messages. */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
   if (!x.asked(31, serves(x))) return x.refuse(31) // this node has no group with views
-  x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
+  x.emit(FilterTransitional$({ kind: 'CameAlong', ring, members }))
 }
 
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
@@ -797,7 +797,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     | Received
     | Dropped
     | Gone
-    | Cast
+    | FilterSend
     | Deliver
     | Transitional
     | Regular
@@ -807,14 +807,14 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     | ViewLeft
     | ViewAnswer
     | Restarted
-    | Returns
+    | RejoinWithState
     | ToGroup
     | ViewEvent
     | ViewDeliver
     | ViewDropped
     | Multicast
-    | Heard
-    | CameAlong
+    | FilterDeliver
+    | FilterTransitional
     | RingInstalled
     | Quorum,
   messages: never,
@@ -837,7 +837,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     ReceivedShape,
     DroppedShape,
     GoneShape,
-    CastShape,
+    FilterSendShape,
     DeliverShape,
     TransitionalShape,
     RegularShape,
@@ -850,14 +850,14 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     ViewLeftShape,
     ViewAnswerShape,
     RestartedShape,
-    ReturnsShape,
+    RejoinWithStateShape,
     ToGroupShape,
     ViewEventShape,
     ViewDeliverShape,
     ViewDroppedShape,
     MulticastShape,
-    HeardShape,
-    CameAlongShape,
+    FilterDeliverShape,
+    FilterTransitionalShape,
     RingInstalledShape,
     QuorumShape,
   ],

@@ -5,7 +5,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet } from '../../src/core/value.ts'
 import { type DateExpression, DateExpressionShape, type LocalTime, LocalTimeShape } from '../policy/dates.ts'
-import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } from '../policy/values.ts'
+import { type NameValueSet, NameValueSetShape, type Rule, RuleShape, type Value, ValueShape } from '../policy/values.ts'
 
 /**
  * The scheduler's input: a parsed CIB. A node is referred to by its index in name order. A resource is referred to by its index
@@ -16,7 +16,7 @@ const file = 'spec/policy/cib.mu'
 const { valueAt } = partialOps(file)
 
 /** The variant of a resource. */
-export type Sort = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
+export type ResourceVariant = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
 
 /**
  * A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are its XML attributes, `blocks` its meta_attributes.
@@ -26,18 +26,18 @@ export type Operation = Rec & {
   readonly interval: number
   readonly role: number
   readonly values: SortedMap<string, Value>
-  readonly blocks: List<Block>
+  readonly blocks: List<NameValueSet>
 }
 
 export type ResourceEntry = Rec & {
   readonly name: string
-  readonly sort: Sort
+  /** variant */ readonly sort: ResourceVariant
   readonly parent: number | null
   readonly members: List<number>
   readonly class: string
   readonly provider: string
   readonly type: string
-  readonly meta: List<Block>
+  readonly meta: List<NameValueSet>
   readonly operations: List<Operation>
 }
 
@@ -46,7 +46,7 @@ export type ResourceEntry = Rec & {
  * unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `isLastFailure` marks the last_failure
  * entry. `source` and `target` are the nodes of a migration.
  */
-export type Outcome = Rec & {
+export type OpHistoryEntry = Rec & {
   readonly task: string
   readonly interval: number
   readonly status: number
@@ -54,17 +54,17 @@ export type Outcome = Rec & {
   readonly expected: number
   readonly call: number
   readonly changed: number | null
-  readonly latest: boolean
+  /** isLastFailure */ readonly latest: boolean
   readonly source: string | null
   readonly target: string | null
-  readonly parameters: Change
+  readonly parameters: ParameterChange
 }
 
 /**
  * How the current parameters compare with an operation's recorded digests: unchanged, different only in private parameters, no
  * digest recorded, changed so that a reload suffices, or changed so that a restart is needed.
  */
-export type Change = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarting'
+export type ParameterChange = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarting'
 
 /**
  * The operation history of a resource on a node, oldest first. `number` is the instance number of a clone instance.
@@ -79,8 +79,8 @@ export type History = Rec & {
   readonly class: string
   readonly provider: string
   readonly type: string
-  readonly outcomes: List<Outcome>
-  readonly changedSinceStart: Change | null
+  /** entries */ readonly outcomes: List<OpHistoryEntry>
+  readonly changedSinceStart: ParameterChange | null
   readonly cleanedUp: boolean
 }
 
@@ -88,7 +88,7 @@ export type History = Rec & {
  * The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
  * only for display: the scheduler adds the counts up.
  */
-export type Failures = Rec & {
+export type FailCountEntry = Rec & {
   readonly name: string
   readonly number: number | null
   readonly count: number
@@ -105,7 +105,7 @@ export type Promotion = Rec & { readonly name: string; readonly number: number |
  * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
  * not in it; -1: it never was).
  */
-export type Peer = Rec & {
+export type NodeStateEntry = Rec & {
   readonly member: number
   readonly online: number
   readonly join: string
@@ -118,16 +118,16 @@ export type Peer = Rec & {
  */
 export type NodeEntry = Rec & {
   readonly name: string
-  readonly permanent: List<Block>
-  readonly transient: List<Block>
-  readonly failures: List<Failures>
+  readonly permanent: List<NameValueSet>
+  readonly transient: List<NameValueSet>
+  readonly failures: List<FailCountEntry>
   readonly promotions: List<Promotion>
   readonly health: List<Value>
-  readonly peer: Peer | null
+  /** nodeState */ readonly peer: NodeStateEntry | null
 }
 
 /** One side of a colocation. `role` is 0 if none is given. */
-export type Party = Rec & { readonly resource: number; readonly role: number }
+export type ColocationSide = Rec & { readonly resource: number; readonly role: number }
 
 /**
  * A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
@@ -142,17 +142,17 @@ export type Location = Rec & {
   readonly discovery: string
 }
 
-export type Colocation = Rec & {
+export type ColocationConstraint = Rec & {
   readonly name: string
-  readonly dependent: Party
-  readonly primary: Party
+  readonly dependent: ColocationSide
+  readonly primary: ColocationSide
   readonly score: number
   readonly attribute: string
   readonly influence: boolean | null
 }
 
 /** The `kind` of an ordering constraint. */
-export type Strength = 'Mandatory' | 'Optional' | 'Serialize'
+export type OrderKind = 'Mandatory' | 'Optional' | 'Serialize'
 
 /**
  * An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
@@ -163,7 +163,7 @@ export type Order = Rec & {
   readonly firstTask: string
   readonly next: number
   readonly nextTask: string
-  readonly strength: Strength
+  /** kind */ readonly strength: OrderKind
   readonly symmetrical: boolean | null
   readonly requireAll: boolean
 }
@@ -173,7 +173,7 @@ export type Order = Rec & {
  * for a start or promote in the forward and the inverse ordering respectively. Otherwise only `neighbours` are ordered: a sequential
  * set takes part with its member nearest to the other set, and any other set with all its members.
  */
-export type Among = Rec & {
+export type SetOrder = Rec & {
   readonly order: Order
   readonly firstSet: string | null
   readonly nextSet: string | null
@@ -224,9 +224,9 @@ export type Deletion = Rec & {
  */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
-  | Rec & { readonly kind: 'Together'; readonly _1: Colocation }
+  | Rec & { readonly kind: 'Together'; readonly _1: ColocationConstraint }
   | Rec & { readonly kind: 'Ordered'; readonly _1: Order }
-  | Rec & { readonly kind: 'OrderedAmong'; readonly _1: Among }
+  | Rec & { readonly kind: 'OrderedAmong'; readonly _1: SetOrder }
   | Rec & { readonly kind: 'Needs'; readonly _1: Ticket }
   | Rec & { readonly kind: 'Unowned'; readonly _1: Ticket }
   | Rec & { readonly kind: 'DateRules'; readonly _1: Calendar }
@@ -238,18 +238,19 @@ export type Cib = Rec & {
   readonly quorate: boolean
   readonly panics: boolean
   readonly coordinator: number | null
-  readonly settings: List<Block>
-  readonly resourceDefaults: List<Block>
-  readonly operationDefaults: List<Block>
+  readonly settings: List<NameValueSet>
+  readonly resourceDefaults: List<NameValueSet>
+  readonly operationDefaults: List<NameValueSet>
   readonly nodes: List<NodeEntry>
   readonly resources: List<ResourceEntry>
   readonly constraints: List<Constraint>
   readonly tickets: SortedMap<string, boolean>
 }
 
-export const SortShape: EnumShape = {
+export const ResourceVariantShape: EnumShape = {
   kind: 'enum',
   name: 'Sort',
+  source: 'ResourceVariant',
   cases: [
     { name: 'Primitive', fields: [] },
     { name: 'Group', fields: [] },
@@ -267,7 +268,7 @@ export const OperationShape: RecordShape = {
     { name: 'interval', shape: { kind: 'int' } },
     { name: 'role', shape: { kind: 'int' } },
     { name: 'values', shape: { kind: 'map', key: { kind: 'text' }, of: ValueShape } },
-    { name: 'blocks', shape: { kind: 'list', of: BlockShape } },
+    { name: 'blocks', shape: { kind: 'list', of: NameValueSetShape } },
   ],
 }
 
@@ -277,20 +278,21 @@ export const ResourceEntryShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
-    { name: 'sort', shape: SortShape },
+    { name: 'sort', source: 'variant', shape: ResourceVariantShape },
     { name: 'parent', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'members', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'class', shape: { kind: 'text' } },
     { name: 'provider', shape: { kind: 'text' } },
     { name: 'type', shape: { kind: 'text' } },
-    { name: 'meta', shape: { kind: 'list', of: BlockShape } },
+    { name: 'meta', shape: { kind: 'list', of: NameValueSetShape } },
     { name: 'operations', shape: { kind: 'list', of: OperationShape } },
   ],
 }
 
-export const ChangeShape: EnumShape = {
+export const ParameterChangeShape: EnumShape = {
   kind: 'enum',
   name: 'Change',
+  source: 'ParameterChange',
   cases: [
     { name: 'Same', fields: [] },
     { name: 'Secret', fields: [] },
@@ -300,9 +302,10 @@ export const ChangeShape: EnumShape = {
   ],
 }
 
-export const OutcomeShape: RecordShape = {
+export const OpHistoryEntryShape: RecordShape = {
   kind: 'record',
   name: 'Outcome',
+  source: 'OpHistoryEntry',
   tag: false,
   fields: [
     { name: 'task', shape: { kind: 'text' } },
@@ -312,10 +315,10 @@ export const OutcomeShape: RecordShape = {
     { name: 'expected', shape: { kind: 'int' } },
     { name: 'call', shape: { kind: 'int' } },
     { name: 'changed', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'latest', shape: { kind: 'bool' } },
+    { name: 'latest', source: 'isLastFailure', shape: { kind: 'bool' } },
     { name: 'source', shape: { kind: 'option', of: { kind: 'text' } } },
     { name: 'target', shape: { kind: 'option', of: { kind: 'text' } } },
-    { name: 'parameters', shape: ChangeShape },
+    { name: 'parameters', shape: ParameterChangeShape },
   ],
 }
 
@@ -329,15 +332,16 @@ export const HistoryShape: RecordShape = {
     { name: 'class', shape: { kind: 'text' } },
     { name: 'provider', shape: { kind: 'text' } },
     { name: 'type', shape: { kind: 'text' } },
-    { name: 'outcomes', shape: { kind: 'list', of: OutcomeShape } },
-    { name: 'changedSinceStart', shape: { kind: 'option', of: ChangeShape } },
+    { name: 'outcomes', source: 'entries', shape: { kind: 'list', of: OpHistoryEntryShape } },
+    { name: 'changedSinceStart', shape: { kind: 'option', of: ParameterChangeShape } },
     { name: 'cleanedUp', shape: { kind: 'bool' } },
   ],
 }
 
-export const FailuresShape: RecordShape = {
+export const FailCountEntryShape: RecordShape = {
   kind: 'record',
   name: 'Failures',
+  source: 'FailCountEntry',
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
@@ -361,9 +365,10 @@ export const PromotionShape: RecordShape = {
   ],
 }
 
-export const PeerShape: RecordShape = {
+export const NodeStateEntryShape: RecordShape = {
   kind: 'record',
   name: 'Peer',
+  source: 'NodeStateEntry',
   tag: false,
   fields: [
     { name: 'member', shape: { kind: 'int' } },
@@ -380,18 +385,19 @@ export const NodeEntryShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
-    { name: 'permanent', shape: { kind: 'list', of: BlockShape } },
-    { name: 'transient', shape: { kind: 'list', of: BlockShape } },
-    { name: 'failures', shape: { kind: 'list', of: FailuresShape } },
+    { name: 'permanent', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'transient', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'failures', shape: { kind: 'list', of: FailCountEntryShape } },
     { name: 'promotions', shape: { kind: 'list', of: PromotionShape } },
     { name: 'health', shape: { kind: 'list', of: ValueShape } },
-    { name: 'peer', shape: { kind: 'option', of: PeerShape } },
+    { name: 'peer', source: 'nodeState', shape: { kind: 'option', of: NodeStateEntryShape } },
   ],
 }
 
-export const PartyShape: RecordShape = {
+export const ColocationSideShape: RecordShape = {
   kind: 'record',
   name: 'Party',
+  source: 'ColocationSide',
   tag: false,
   fields: [{ name: 'resource', shape: { kind: 'int' } }, { name: 'role', shape: { kind: 'int' } }],
 }
@@ -411,23 +417,25 @@ export const LocationShape: RecordShape = {
   ],
 }
 
-export const ColocationShape: RecordShape = {
+export const ColocationConstraintShape: RecordShape = {
   kind: 'record',
   name: 'Colocation',
+  source: 'ColocationConstraint',
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
-    { name: 'dependent', shape: PartyShape },
-    { name: 'primary', shape: PartyShape },
+    { name: 'dependent', shape: ColocationSideShape },
+    { name: 'primary', shape: ColocationSideShape },
     { name: 'score', shape: { kind: 'int' } },
     { name: 'attribute', shape: { kind: 'text' } },
     { name: 'influence', shape: { kind: 'option', of: { kind: 'bool' } } },
   ],
 }
 
-export const StrengthShape: EnumShape = {
+export const OrderKindShape: EnumShape = {
   kind: 'enum',
   name: 'Strength',
+  source: 'OrderKind',
   cases: [{ name: 'Mandatory', fields: [] }, { name: 'Optional', fields: [] }, { name: 'Serialize', fields: [] }],
 }
 
@@ -441,15 +449,16 @@ export const OrderShape: RecordShape = {
     { name: 'firstTask', shape: { kind: 'text' } },
     { name: 'next', shape: { kind: 'int' } },
     { name: 'nextTask', shape: { kind: 'text' } },
-    { name: 'strength', shape: StrengthShape },
+    { name: 'strength', source: 'kind', shape: OrderKindShape },
     { name: 'symmetrical', shape: { kind: 'option', of: { kind: 'bool' } } },
     { name: 'requireAll', shape: { kind: 'bool' } },
   ],
 }
 
-export const AmongShape: RecordShape = {
+export const SetOrderShape: RecordShape = {
   kind: 'record',
   name: 'Among',
+  source: 'SetOrder',
   tag: false,
   fields: [
     { name: 'order', shape: OrderShape },
@@ -506,11 +515,11 @@ export const ConstraintShape: EnumShape = {
   kind: 'enum',
   name: 'Constraint',
   cases: [
-    { name: 'Places', fields: [{ name: '_1', shape: LocationShape }] },
-    { name: 'Together', fields: [{ name: '_1', shape: ColocationShape }] },
-    { name: 'Ordered', fields: [{ name: '_1', shape: OrderShape }] },
-    { name: 'OrderedAmong', fields: [{ name: '_1', shape: AmongShape }] },
-    { name: 'Needs', fields: [{ name: '_1', shape: TicketShape }] },
+    { name: 'Places', source: 'RscLocation', fields: [{ name: '_1', shape: LocationShape }] },
+    { name: 'Together', source: 'RscColocation', fields: [{ name: '_1', shape: ColocationConstraintShape }] },
+    { name: 'Ordered', source: 'RscOrder', fields: [{ name: '_1', shape: OrderShape }] },
+    { name: 'OrderedAmong', source: 'RscSetOrder', fields: [{ name: '_1', shape: SetOrderShape }] },
+    { name: 'Needs', source: 'RscTicket', fields: [{ name: '_1', shape: TicketShape }] },
     { name: 'Unowned', fields: [{ name: '_1', shape: TicketShape }] },
     { name: 'DateRules', fields: [{ name: '_1', shape: CalendarShape }] },
     { name: 'Deleted', fields: [{ name: '_1', shape: { kind: 'set', of: DeletionShape } }] },
@@ -526,9 +535,9 @@ export const CibShape: RecordShape = {
     { name: 'quorate', shape: { kind: 'bool' } },
     { name: 'panics', shape: { kind: 'bool' } },
     { name: 'coordinator', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'settings', shape: { kind: 'list', of: BlockShape } },
-    { name: 'resourceDefaults', shape: { kind: 'list', of: BlockShape } },
-    { name: 'operationDefaults', shape: { kind: 'list', of: BlockShape } },
+    { name: 'settings', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'resourceDefaults', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'operationDefaults', shape: { kind: 'list', of: NameValueSetShape } },
     { name: 'nodes', shape: { kind: 'list', of: NodeEntryShape } },
     { name: 'resources', shape: { kind: 'list', of: ResourceEntryShape } },
     { name: 'constraints', shape: { kind: 'list', of: ConstraintShape } },
@@ -556,3 +565,23 @@ export function formerOperations(cib: Cib, name2: string): List<Operation> {
   ) ??
     List.of<Operation>()
 }
+
+// The serialised names, for programs that import them.
+export type Sort = ResourceVariant
+export const SortShape = ResourceVariantShape
+export type Outcome = OpHistoryEntry
+export const OutcomeShape = OpHistoryEntryShape
+export type Change = ParameterChange
+export const ChangeShape = ParameterChangeShape
+export type Failures = FailCountEntry
+export const FailuresShape = FailCountEntryShape
+export type Peer = NodeStateEntry
+export const PeerShape = NodeStateEntryShape
+export type Party = ColocationSide
+export const PartyShape = ColocationSideShape
+export type Colocation = ColocationConstraint
+export const ColocationShape = ColocationConstraintShape
+export type Strength = OrderKind
+export const StrengthShape = OrderKindShape
+export type Among = SetOrder
+export const AmongShape = SetOrderShape

@@ -13,7 +13,7 @@ import { scheduleProbes } from '../policy/actions/probes.ts'
 import { orderRemoteActions, scheduleMaintenanceUpdate } from '../policy/actions/remote-orderings.ts'
 import { assignResources } from '../policy/assign/assign.ts'
 import { addScore, replaceScores } from '../policy/assign/node-scores.ts'
-import type { Cib, Failures, Ticket } from '../policy/cib.ts'
+import type { Cib, FailCountEntry, Ticket } from '../policy/cib.ts'
 import { applyConstraints } from '../policy/constraints/configured.ts'
 import { addImplicitConstraints } from '../policy/constraints/implicit.ts'
 import { addProbeOrderings, blockUnprobedInstances, collectProbeOrderings } from '../policy/graph/probe-orderings.ts'
@@ -23,18 +23,18 @@ import { breakMigrationCycles, graphOrder, isInGraph, isInput, relationsBefore }
 import { infinity } from '../policy/scores.ts'
 import {
   type Action,
-  type Chosen,
+  type ActionRelation,
   type Discovery,
-  type Event,
+  type LocationScores,
+  type NodeActionKey,
   type Ordering,
-  type Pull,
+  type PromotionChoice,
+  type ResolvedColocation,
   type Resource,
-  type Shift,
-  type Shown,
-  type Spot,
-  type Tie,
-  WorkShape,
-  type Work_,
+  type SchedulerState,
+  SchedulerStateShape,
+  type ScoreChange,
+  type ScoreSnapshot,
   noIndices,
   topOf,
 } from '../policy/state.ts'
@@ -92,7 +92,7 @@ const { itemAt } = partialOps(file)
 export type Synapse = Rec & { readonly action: number; readonly inputs: List<number>; readonly missing: List<number> }
 
 /** The scheduler's result: the final state and the transition graph. */
-export type Transition = Rec & { readonly work: Work_; readonly synapses: List<Synapse> }
+export type Transition = Rec & { readonly work: SchedulerState; readonly synapses: List<Synapse> }
 
 export const SynapseShape: RecordShape = {
   kind: 'record',
@@ -109,12 +109,15 @@ export const TransitionShape: RecordShape = {
   kind: 'record',
   name: 'Transition',
   tag: false,
-  fields: [{ name: 'work', shape: WorkShape }, { name: 'synapses', shape: { kind: 'list', of: SynapseShape } }],
+  fields: [
+    { name: 'work', shape: SchedulerStateShape },
+    { name: 'synapses', shape: { kind: 'list', of: SynapseShape } },
+  ],
 }
 
 const Transition$ = maker<Transition>('work', 'synapses')
 const Synapse$ = maker<Synapse>('action', 'inputs', 'missing')
-const Work$ = maker<Work_>(
+const SchedulerState$ = maker<SchedulerState>(
   'cib',
   'options',
   'hosts',
@@ -144,7 +147,7 @@ const Work$ = maker<Work_>(
 
 /** Computes the transition for a CIB. The comment at the head of this file describes each stage. */
 export function schedule(cib: Cib): Transition {
-  let work: Work_ = unpackConfiguration(cib)
+  let work: SchedulerState = unpackConfiguration(cib)
   work = unpackHistory(work)
   work = applyConstraints(work)
   work = applyThresholdsAndDiscovery(work)
@@ -168,7 +171,7 @@ export function schedule(cib: Cib): Transition {
 }
 
 /** The synapse of an action of the graph. */
-export function synapse(work: Work_, a: number): Synapse {
+export function synapse(work: SchedulerState, a: number): Synapse {
   const all = size(itemAt(work.before, a, '95:8')) === 0
     ? noIndices
     : new List<number>(relationsBefore(work, a).items.filter(t => isInput(work, t)).map(t => t.first))
@@ -183,9 +186,9 @@ export function synapse(work: Work_, a: number): Synapse {
 }
 
 /** Builds the initial state from the options, nodes and resources, before any operation history is read. */
-export function unpackConfiguration(cib: Cib): Work_ {
+export function unpackConfiguration(cib: Cib): SchedulerState {
   const options = optionsOf(cib)
-  let work: Work_ = Work$({
+  let work: SchedulerState = SchedulerState$({
     cib,
     options,
     hosts: unpackNodes(cib, options),
@@ -195,24 +198,24 @@ export function unpackConfiguration(cib: Cib): Work_ {
     ),
     namesakes: new List<List<number>>(cib.resources.items.map(() => noIndices)),
     top: List.of<number>(),
-    locations: List.of<Spot>(),
-    colocations: List.of<Pull>(),
+    locations: List.of<LocationScores>(),
+    colocations: List.of<ResolvedColocation>(),
     wishes: List.of<List<number>>(),
     followers: List.of<List<number>>(),
     tickets: List.of<Ticket>(),
     orderings: List.of<Ordering>(),
     actions: List.of<Action>(),
     acts: List.of<List<number>>(),
-    events: emptyMap<Event, number>(),
-    ties: List.of<Tie>(),
+    events: emptyMap<NodeActionKey, number>(),
+    ties: List.of<ActionRelation>(),
     before: List.of<List<number>>(),
     after: List.of<List<number>>(),
     losses: List.of<number>(),
     broken: List.of<number>(),
     moved: List.of<number>(),
-    shown: List.of<Shown>(),
-    chosen: List.of<Chosen>(),
-    shifts: List.of<Shift>(),
+    shown: List.of<ScoreSnapshot>(),
+    chosen: List.of<PromotionChoice>(),
+    shifts: List.of<ScoreChange>(),
   })
   for (const e2 of indices(cib.resources).items) {
     if (itemAt(cib.resources, e2, '137:8').parent === null) {
@@ -229,8 +232,8 @@ export function unpackConfiguration(cib: Cib): Work_ {
  * Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
  * is also banned from every node that is not marked exclusive for it.
  */
-export function applyThresholdsAndDiscovery(work: Work_): Work_ {
-  let work2: Work_ = work
+export function applyThresholdsAndDiscovery(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   const failingNodes = new List<number>(
     indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '146:60').failures) !== 0),
   )

@@ -17,16 +17,17 @@ const { itemAt, replaceAt, round } = partialOps(file)
 /**
  * An action of the graph. `inputs` are the indices of the actions that it waits for, and `fails` injects a failure.
  */
-export type Cue = Rec & {
+export type SimulatedAction = Rec & {
   readonly inputs: List<number>
   readonly pseudo: boolean
   readonly priority: number
   readonly fails: boolean
 }
 
-export const CueShape: RecordShape = {
+export const SimulatedActionShape: RecordShape = {
   kind: 'record',
   name: 'Cue',
+  source: 'SimulatedAction',
   tag: false,
   fields: [
     { name: 'inputs', shape: { kind: 'list', of: { kind: 'int' } } },
@@ -40,7 +41,7 @@ export const CueShape: RecordShape = {
  * The indices of the actions in execution order. The graph is scanned until no further action can run. A failure aborts the
  * transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
  */
-export function executionOrder(actions: List<Cue>): List<number> {
+export function executionOrder(actions: List<SimulatedAction>): List<number> {
   let completed: List<boolean> = new List<boolean>(actions.items.map(() => false))
   let waiting: List<number> = indices(actions)
   let order: List<number> = List.of<number>()
@@ -65,3 +66,7 @@ export function executionOrder(actions: List<Cue>): List<number> {
   }
   return order
 }
+
+// The serialised names, for programs that import them.
+export type Cue = SimulatedAction
+export const CueShape = SimulatedActionShape

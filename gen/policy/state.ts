@@ -10,8 +10,8 @@ import {
   CibShape,
   type Operation,
   OperationShape,
-  type Sort,
-  SortShape,
+  type ResourceVariant,
+  ResourceVariantShape,
   type Ticket,
   TicketShape,
 } from '../policy/cib.ts'
@@ -28,17 +28,17 @@ const file = 'spec/policy/state.mu'
 const { itemAt, max, nested, round } = partialOps(file)
 
 /** The values of no-quorum-policy: ignore, freeze, stop (`StopResources`), demote and fence. */
-export type Policy = 'Ignore' | 'Freeze' | 'Halt' | 'DemoteAll' | 'FenceAll'
+export type NoQuorumPolicy = 'Ignore' | 'Freeze' | 'Halt' | 'DemoteAll' | 'FenceAll'
 
 /** The values of placement-strategy: default (`ByScore`), utilization (`ByUtilization`), balanced and minimal. */
-export type Placement = 'ByScore' | 'ByRoom' | 'Balanced' | 'Minimal'
+export type PlacementStrategy = 'ByScore' | 'ByRoom' | 'Balanced' | 'Minimal'
 
 /** The cluster options; unpack/options.mu maps each to its name in the CIB. */
 export type Options = Rec & {
   readonly quorate: boolean
-  readonly policy: Policy
+  /** noQuorumPolicy */ readonly policy: NoQuorumPolicy
   readonly fencing: boolean
-  readonly devices: boolean
+  /** hasFenceDevice */ readonly devices: boolean
   readonly startupFencing: boolean
   readonly unfencing: boolean
   readonly priorityDelay: number
@@ -52,22 +52,22 @@ export type Options = Rec & {
   readonly stopAll: boolean
   readonly stopRemoved: boolean
   readonly cancelRemoved: boolean
-  readonly placement: Placement
-  readonly pending: number
+  readonly placement: PlacementStrategy
+  /** pendingTimeout */ readonly pending: number
 }
 
 /**
  * The kind of a node: a cluster node (`ClusterMember`), a remote node, or a guest node, which includes bundle nodes.
  */
-export type Reach = 'Member' | 'Remote' | 'Guest'
+export type NodeKind = 'Member' | 'Remote' | 'Guest'
 
 /** A node and its state. */
-export type Host = Rec & {
+export type SchedulerNode = Rec & {
   readonly name: string
-  readonly reach: Reach
+  /** kind */ readonly reach: NodeKind
   readonly connection: number | null
-  readonly closed: boolean
-  readonly importance: number
+  /** isBundleNode */ readonly closed: boolean
+  /** priority */ readonly importance: number
   readonly score: number
   readonly attributes: SortedMap<string, Value>
   readonly online: boolean
@@ -78,13 +78,13 @@ export type Host = Rec & {
   readonly failStandby: boolean
   readonly maintenance: boolean
   readonly pending: boolean
-  readonly heard: boolean
+  /** seen */ readonly heard: boolean
   readonly fenced: boolean
-  readonly renewed: boolean
-  readonly maintained: boolean
-  readonly absent: SortedSet<number>
-  readonly load: number
-  readonly free: SortedMap<string, number>
+  /** needsReset */ readonly renewed: boolean
+  /** recordedMaintenance */ readonly maintained: boolean
+  /** probedStopped */ readonly absent: SortedSet<number>
+  /** assignedCount */ readonly load: number
+  /** capacity */ readonly free: SortedMap<string, number>
 }
 
 /** The values of resource-discovery. */
@@ -99,58 +99,58 @@ export type Resource = Rec & {
   readonly renamed: boolean
   readonly alias: number | null
   readonly entry: number
-  readonly sort: Sort
+  /** variant */ readonly sort: ResourceVariant
   readonly parent: number | null
   readonly members: List<number>
   readonly class: string
   readonly meta: SortedMap<string, Value>
-  readonly uses: SortedMap<string, number>
+  /** utilization */ readonly uses: SortedMap<string, number>
   readonly operations: List<Operation>
   readonly managed: boolean
   readonly blocked: boolean
   readonly maintenance: boolean
   readonly removed: boolean
   readonly failed: boolean
-  readonly stops: boolean
-  readonly starting: boolean
+  /** stopIfFailed */ readonly stops: boolean
+  /** startPending */ readonly starting: boolean
   readonly unique: boolean
   readonly notify: boolean
   readonly promotable: boolean
   readonly migratable: boolean
   readonly critical: boolean
-  readonly device: boolean
-  readonly connects: number | null
-  readonly pause: number
+  /** isFenceDevice */ readonly device: boolean
+  /** remoteNode */ readonly connects: number | null
+  /** reconnectInterval */ readonly pause: number
   readonly container: number | null
   readonly contents: List<number>
   readonly bundle: number | null
   readonly replicas: List<Replica>
   readonly inside: number | null
-  readonly cast: boolean
-  readonly needs: Need
+  /** promotionRanked */ readonly cast: boolean
+  /** requires */ readonly needs: Requires
   readonly needsUnfencing: boolean
   readonly lock: number | null
   readonly ignoresFailures: boolean
   readonly priority: number
-  readonly promotion: number
+  /** promotionPriority */ readonly promotion: number
   readonly stickiness: number
   readonly threshold: number
-  readonly target: number
+  /** targetRole */ readonly target: number
   readonly role: number
-  readonly next: number
+  /** nextRole */ readonly next: number
   readonly active: List<number>
   readonly probed: SortedSet<number>
   readonly pendingAt: number | null
   readonly dangling: List<number>
   readonly migration: Migration | null
-  readonly locations: List<Spot>
+  readonly locations: List<LocationScores>
   readonly exclusive: boolean
   readonly discovery: SortedMap<number, Discovery>
   readonly scores: List<number | null>
   readonly counts: List<number>
-  readonly place: number | null
+  /** assignedNode */ readonly place: number | null
   readonly assigned: boolean
-  readonly busy: boolean
+  /** assigning */ readonly busy: boolean
 }
 
 /**
@@ -161,13 +161,13 @@ export type Replica = Rec & {
   readonly address: number | null
   readonly connection: number | null
   readonly instance: number | null
-  readonly host: number | null
+  /** node */ readonly host: number | null
 }
 
 export type Migration = Rec & { readonly source: number; readonly target: number }
 
 /** The `requires` meta-attribute: the precondition for starting or promoting a resource. */
-export type Need = 'Nothing' | 'Quorum' | 'Fencing'
+export type Requires = 'Nothing' | 'Quorum' | 'Fencing'
 
 /**
  * The operation of an action. `Running`, `Stopped`, `Promoted`, `Demoted` and `Notified` are pseudo-actions that mark
@@ -204,36 +204,36 @@ export type Task =
  * `qualifier` is pre, post, confirmed-pre or confirmed-post. `qualifier` also holds the constraint or set ID for
  * `CloneMinRunnable` and `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
  */
-export type Key = Rec & {
+export type ActionKey = Rec & {
   readonly task: Task
   readonly interval: number
-  readonly about: Task | null
-  readonly moment: string
+  /** notifiedTask */ readonly about: Task | null
+  /** qualifier */ readonly moment: string
 }
 
 /** Identifies an action that belongs to no resource, such as fencing or a shutdown. */
-export type Event = Rec & { readonly host: number | null; readonly key: Key }
+export type NodeActionKey = Rec & { /** node */ readonly host: number | null; readonly key: ActionKey }
 
 /**
  * An action that may become part of the graph. It is required unless `optional` is set. `task` is that of `key`, or else `Cancel`.
  */
 export type Action = Rec & {
   readonly resource: number | null
-  readonly key: Key
+  readonly key: ActionKey
   readonly task: Task
-  readonly host: number | null
-  readonly needs: Need
+  /** node */ readonly host: number | null
+  /** requires */ readonly needs: Requires
   readonly optional: boolean
   readonly runnable: boolean
   readonly pseudo: boolean
   readonly migratable: boolean
-  readonly shown: boolean
-  readonly aborts: boolean
-  readonly anew: boolean
+  /** alwaysInGraph */ readonly shown: boolean
+  /** endsDanglingMigration */ readonly aborts: boolean
+  /** reschedule */ readonly anew: boolean
   readonly priority: number
-  readonly least: number
+  /** minRunnable */ readonly least: number
   readonly delay: number
-  readonly occasion: Task | null
+  /** triggerTask */ readonly occasion: Task | null
   readonly reason: Cause | null
 }
 
@@ -241,7 +241,7 @@ export type Action = Rec & {
  * A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). graph/ordering-flags.mu
  * and graph/propagation.mu apply the flags, and graph/synapses.mu reads them to choose inputs.
  */
-export type Bond =
+export type OrderingFlag =
   | 'After'
   | 'Implies'
   | 'ImpliesThere'
@@ -265,20 +265,28 @@ export type Bond =
   | 'Unmigrated'
 
 /** An ordering relation between two actions, with its flags. A relation without flags is disabled. */
-export type Tie = Rec & { readonly first: number; readonly next: number; readonly bonds: SortedSet<Bond> }
+export type ActionRelation = Rec & {
+  readonly first: number
+  readonly next: number
+  /** flags */ readonly bonds: SortedSet<OrderingFlag>
+}
 
 /**
  * One end of an ordering: a particular action (`OneAction`), or all actions of a resource that have a key (`ByKey`).
  */
-export type End =
+export type OrderingEnd =
   | Rec & { readonly kind: 'Done'; readonly action: number }
-  | Rec & { readonly kind: 'Any'; readonly resource: number; readonly key: Key }
+  | Rec & { readonly kind: 'Any'; readonly resource: number; readonly key: ActionKey }
 
 /** An ordering that graph/relations.mu expands into `ActionRelation`s once all actions exist. */
-export type Ordering = Rec & { readonly first: End; readonly next: End; readonly bonds: SortedSet<Bond> }
+export type Ordering = Rec & {
+  readonly first: OrderingEnd
+  readonly next: OrderingEnd
+  /** flags */ readonly bonds: SortedSet<OrderingFlag>
+}
 
 /** A location constraint, evaluated to a score for each node that it matches. */
-export type Spot = Rec & {
+export type LocationScores = Rec & {
   readonly name: string
   readonly resource: number
   readonly role: number
@@ -290,7 +298,7 @@ export type Spot = Rec & {
  * A colocation of `dependent` with `primary`, on nodes with the same value of `attribute`. `explicit` is false for the implicit
  * colocations between group members. With `influence`, the dependent's preferences count even if the primary is already active.
  */
-export type Pull = Rec & {
+export type ResolvedColocation = Rec & {
   readonly name: string
   readonly dependent: number
   readonly dependentRole: number
@@ -306,22 +314,30 @@ export type Pull = Rec & {
  * The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
  * `variant` is that of the resource being assigned, which may be an ancestor of `resource`.
  */
-export type Shown = Rec & { readonly sort: Sort; readonly resource: number; readonly scores: List<number | null> }
+export type ScoreSnapshot = Rec & {
+  /** variant */ readonly sort: ResourceVariant
+  readonly resource: number
+  readonly scores: List<number | null>
+}
 
 /** The node and the final promotion score of a clone instance, for the same output. */
-export type Chosen = Rec & { readonly resource: number; readonly host: number | null; readonly score: number }
+export type PromotionChoice = Rec & {
+  readonly resource: number
+  /** node */ readonly host: number | null
+  readonly score: number
+}
 
 /** One contribution to a resource's score on a node, with its explanation. */
-export type Reason = Rec & {
+export type ScoreReason = Rec & {
   readonly resource: number
-  readonly host: number
+  /** node */ readonly host: number
   readonly score: number
   readonly because: string
 }
 
 /** A logged change of a resource's scores: on one node, or on all nodes at once. */
-export type Shift =
-  | Rec & { readonly kind: 'OnOne'; readonly reason: Reason }
+export type ScoreChange =
+  | Rec & { readonly kind: 'OnOne'; readonly reason: ScoreReason }
   | Rec & {
     readonly kind: 'OnAll'
     readonly resource: number
@@ -333,52 +349,54 @@ export type Shift =
 /**
  * The state that passes through all stages. Variables of this type are called `work`, after Pacemaker's term "working set".
  */
-export type Work_ = Rec & {
+export type SchedulerState = Rec & {
   readonly cib: Cib
   readonly options: Options
-  readonly hosts: List<Host>
+  /** nodes */ readonly hosts: List<SchedulerNode>
   readonly resources: List<Resource>
   readonly entries: SortedMap<string, number>
-  readonly namesakes: List<List<number>>
+  /** resourcesOfEntry */ readonly namesakes: List<List<number>>
   readonly top: List<number>
-  readonly locations: List<Spot>
-  readonly colocations: List<Pull>
-  readonly wishes: List<List<number>>
-  readonly followers: List<List<number>>
+  readonly locations: List<LocationScores>
+  readonly colocations: List<ResolvedColocation>
+  /** thisWith */ readonly wishes: List<List<number>>
+  /** withThis */ readonly followers: List<List<number>>
   readonly tickets: List<Ticket>
   readonly orderings: List<Ordering>
   readonly actions: List<Action>
-  readonly acts: List<List<number>>
-  readonly events: SortedMap<Event, number>
-  readonly ties: List<Tie>
+  /** resourceActions */ readonly acts: List<List<number>>
+  /** nodeActions */ readonly events: SortedMap<NodeActionKey, number>
+  /** relations */ readonly ties: List<ActionRelation>
   readonly before: List<List<number>>
   readonly after: List<List<number>>
-  readonly losses: List<number>
-  readonly broken: List<number>
-  readonly moved: List<number>
-  readonly shown: List<Shown>
-  readonly chosen: List<Chosen>
-  readonly shifts: List<Shift>
+  /** nodesToFence */ readonly losses: List<number>
+  /** containersToStop */ readonly broken: List<number>
+  /** changedActions */ readonly moved: List<number>
+  /** scoreSnapshots */ readonly shown: List<ScoreSnapshot>
+  /** promotionChoices */ readonly chosen: List<PromotionChoice>
+  /** scoreChanges */ readonly shifts: List<ScoreChange>
 }
 
-export const PolicyShape: EnumShape = {
+export const NoQuorumPolicyShape: EnumShape = {
   kind: 'enum',
   name: 'Policy',
+  source: 'NoQuorumPolicy',
   cases: [
     { name: 'Ignore', fields: [] },
     { name: 'Freeze', fields: [] },
-    { name: 'Halt', fields: [] },
+    { name: 'Halt', source: 'StopResources', fields: [] },
     { name: 'DemoteAll', fields: [] },
     { name: 'FenceAll', fields: [] },
   ],
 }
 
-export const PlacementShape: EnumShape = {
+export const PlacementStrategyShape: EnumShape = {
   kind: 'enum',
   name: 'Placement',
+  source: 'PlacementStrategy',
   cases: [
     { name: 'ByScore', fields: [] },
-    { name: 'ByRoom', fields: [] },
+    { name: 'ByRoom', source: 'ByUtilization', fields: [] },
     { name: 'Balanced', fields: [] },
     { name: 'Minimal', fields: [] },
   ],
@@ -390,9 +408,9 @@ export const OptionsShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'quorate', shape: { kind: 'bool' } },
-    { name: 'policy', shape: PolicyShape },
+    { name: 'policy', source: 'noQuorumPolicy', shape: NoQuorumPolicyShape },
     { name: 'fencing', shape: { kind: 'bool' } },
-    { name: 'devices', shape: { kind: 'bool' } },
+    { name: 'devices', source: 'hasFenceDevice', shape: { kind: 'bool' } },
     { name: 'startupFencing', shape: { kind: 'bool' } },
     { name: 'unfencing', shape: { kind: 'bool' } },
     { name: 'priorityDelay', shape: { kind: 'int' } },
@@ -406,27 +424,33 @@ export const OptionsShape: RecordShape = {
     { name: 'stopAll', shape: { kind: 'bool' } },
     { name: 'stopRemoved', shape: { kind: 'bool' } },
     { name: 'cancelRemoved', shape: { kind: 'bool' } },
-    { name: 'placement', shape: PlacementShape },
-    { name: 'pending', shape: { kind: 'int' } },
+    { name: 'placement', shape: PlacementStrategyShape },
+    { name: 'pending', source: 'pendingTimeout', shape: { kind: 'int' } },
   ],
 }
 
-export const ReachShape: EnumShape = {
+export const NodeKindShape: EnumShape = {
   kind: 'enum',
   name: 'Reach',
-  cases: [{ name: 'Member', fields: [] }, { name: 'Remote', fields: [] }, { name: 'Guest', fields: [] }],
+  source: 'NodeKind',
+  cases: [
+    { name: 'Member', source: 'ClusterMember', fields: [] },
+    { name: 'Remote', fields: [] },
+    { name: 'Guest', fields: [] },
+  ],
 }
 
-export const HostShape: RecordShape = {
+export const SchedulerNodeShape: RecordShape = {
   kind: 'record',
   name: 'Host',
+  source: 'SchedulerNode',
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
-    { name: 'reach', shape: ReachShape },
+    { name: 'reach', source: 'kind', shape: NodeKindShape },
     { name: 'connection', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'closed', shape: { kind: 'bool' } },
-    { name: 'importance', shape: { kind: 'int' } },
+    { name: 'closed', source: 'isBundleNode', shape: { kind: 'bool' } },
+    { name: 'importance', source: 'priority', shape: { kind: 'int' } },
     { name: 'score', shape: { kind: 'int' } },
     { name: 'attributes', shape: { kind: 'map', key: { kind: 'text' }, of: ValueShape } },
     { name: 'online', shape: { kind: 'bool' } },
@@ -437,13 +461,13 @@ export const HostShape: RecordShape = {
     { name: 'failStandby', shape: { kind: 'bool' } },
     { name: 'maintenance', shape: { kind: 'bool' } },
     { name: 'pending', shape: { kind: 'bool' } },
-    { name: 'heard', shape: { kind: 'bool' } },
+    { name: 'heard', source: 'seen', shape: { kind: 'bool' } },
     { name: 'fenced', shape: { kind: 'bool' } },
-    { name: 'renewed', shape: { kind: 'bool' } },
-    { name: 'maintained', shape: { kind: 'bool' } },
-    { name: 'absent', shape: { kind: 'set', of: { kind: 'int' } } },
-    { name: 'load', shape: { kind: 'int' } },
-    { name: 'free', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'int' } } },
+    { name: 'renewed', source: 'needsReset', shape: { kind: 'bool' } },
+    { name: 'maintained', source: 'recordedMaintenance', shape: { kind: 'bool' } },
+    { name: 'absent', source: 'probedStopped', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'load', source: 'assignedCount', shape: { kind: 'int' } },
+    { name: 'free', source: 'capacity', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'int' } } },
   ],
 }
 
@@ -462,13 +486,14 @@ export const ReplicaShape: RecordShape = {
     { name: 'address', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'connection', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'instance', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'host', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'host', source: 'node', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
 
-export const NeedShape: EnumShape = {
+export const RequiresShape: EnumShape = {
   kind: 'enum',
   name: 'Need',
+  source: 'Requires',
   cases: [{ name: 'Nothing', fields: [] }, { name: 'Quorum', fields: [] }, { name: 'Fencing', fields: [] }],
 }
 
@@ -479,9 +504,10 @@ export const MigrationShape: RecordShape = {
   fields: [{ name: 'source', shape: { kind: 'int' } }, { name: 'target', shape: { kind: 'int' } }],
 }
 
-export const SpotShape: RecordShape = {
+export const LocationScoresShape: RecordShape = {
   kind: 'record',
   name: 'Spot',
+  source: 'LocationScores',
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
@@ -502,58 +528,58 @@ export const ResourceShape: RecordShape = {
     { name: 'renamed', shape: { kind: 'bool' } },
     { name: 'alias', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'entry', shape: { kind: 'int' } },
-    { name: 'sort', shape: SortShape },
+    { name: 'sort', source: 'variant', shape: ResourceVariantShape },
     { name: 'parent', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'members', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'class', shape: { kind: 'text' } },
     { name: 'meta', shape: { kind: 'map', key: { kind: 'text' }, of: ValueShape } },
-    { name: 'uses', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'int' } } },
+    { name: 'uses', source: 'utilization', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'int' } } },
     { name: 'operations', shape: { kind: 'list', of: OperationShape } },
     { name: 'managed', shape: { kind: 'bool' } },
     { name: 'blocked', shape: { kind: 'bool' } },
     { name: 'maintenance', shape: { kind: 'bool' } },
     { name: 'removed', shape: { kind: 'bool' } },
     { name: 'failed', shape: { kind: 'bool' } },
-    { name: 'stops', shape: { kind: 'bool' } },
-    { name: 'starting', shape: { kind: 'bool' } },
+    { name: 'stops', source: 'stopIfFailed', shape: { kind: 'bool' } },
+    { name: 'starting', source: 'startPending', shape: { kind: 'bool' } },
     { name: 'unique', shape: { kind: 'bool' } },
     { name: 'notify', shape: { kind: 'bool' } },
     { name: 'promotable', shape: { kind: 'bool' } },
     { name: 'migratable', shape: { kind: 'bool' } },
     { name: 'critical', shape: { kind: 'bool' } },
-    { name: 'device', shape: { kind: 'bool' } },
-    { name: 'connects', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'pause', shape: { kind: 'int' } },
+    { name: 'device', source: 'isFenceDevice', shape: { kind: 'bool' } },
+    { name: 'connects', source: 'remoteNode', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'pause', source: 'reconnectInterval', shape: { kind: 'int' } },
     { name: 'container', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'contents', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'bundle', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'replicas', shape: { kind: 'list', of: ReplicaShape } },
     { name: 'inside', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'cast', shape: { kind: 'bool' } },
-    { name: 'needs', shape: NeedShape },
+    { name: 'cast', source: 'promotionRanked', shape: { kind: 'bool' } },
+    { name: 'needs', source: 'requires', shape: RequiresShape },
     { name: 'needsUnfencing', shape: { kind: 'bool' } },
     { name: 'lock', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'ignoresFailures', shape: { kind: 'bool' } },
     { name: 'priority', shape: { kind: 'int' } },
-    { name: 'promotion', shape: { kind: 'int' } },
+    { name: 'promotion', source: 'promotionPriority', shape: { kind: 'int' } },
     { name: 'stickiness', shape: { kind: 'int' } },
     { name: 'threshold', shape: { kind: 'int' } },
-    { name: 'target', shape: { kind: 'int' } },
+    { name: 'target', source: 'targetRole', shape: { kind: 'int' } },
     { name: 'role', shape: { kind: 'int' } },
-    { name: 'next', shape: { kind: 'int' } },
+    { name: 'next', source: 'nextRole', shape: { kind: 'int' } },
     { name: 'active', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'probed', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'pendingAt', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'dangling', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'migration', shape: { kind: 'option', of: MigrationShape } },
-    { name: 'locations', shape: { kind: 'list', of: SpotShape } },
+    { name: 'locations', shape: { kind: 'list', of: LocationScoresShape } },
     { name: 'exclusive', shape: { kind: 'bool' } },
     { name: 'discovery', shape: { kind: 'map', key: { kind: 'int' }, of: DiscoveryShape } },
     { name: 'scores', shape: { kind: 'list', of: { kind: 'option', of: { kind: 'int' } } } },
     { name: 'counts', shape: { kind: 'list', of: { kind: 'int' } } },
-    { name: 'place', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'place', source: 'assignedNode', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'assigned', shape: { kind: 'bool' } },
-    { name: 'busy', shape: { kind: 'bool' } },
+    { name: 'busy', source: 'assigning', shape: { kind: 'bool' } },
   ],
 }
 
@@ -581,30 +607,35 @@ export const TaskShape: EnumShape = {
     { name: 'ClearFailures', fields: [] },
     { name: 'Fence', fields: [] },
     { name: 'Shutdown', fields: [] },
-    { name: 'Enough', fields: [] },
+    { name: 'Enough', source: 'CloneMinRunnable', fields: [] },
     { name: 'OneOfSet', fields: [] },
-    { name: 'Unloaded', fields: [] },
-    { name: 'Maintained', fields: [] },
+    { name: 'Unloaded', source: 'LoadStopped', fields: [] },
+    { name: 'Maintained', source: 'MaintenanceUpdate', fields: [] },
   ],
 }
 
-export const KeyShape: RecordShape = {
+export const ActionKeyShape: RecordShape = {
   kind: 'record',
   name: 'Key',
+  source: 'ActionKey',
   tag: false,
   fields: [
     { name: 'task', shape: TaskShape },
     { name: 'interval', shape: { kind: 'int' } },
-    { name: 'about', shape: { kind: 'option', of: TaskShape } },
-    { name: 'moment', shape: { kind: 'text' } },
+    { name: 'about', source: 'notifiedTask', shape: { kind: 'option', of: TaskShape } },
+    { name: 'moment', source: 'qualifier', shape: { kind: 'text' } },
   ],
 }
 
-export const EventShape: RecordShape = {
+export const NodeActionKeyShape: RecordShape = {
   kind: 'record',
   name: 'Event',
+  source: 'NodeActionKey',
   tag: false,
-  fields: [{ name: 'host', shape: { kind: 'option', of: { kind: 'int' } } }, { name: 'key', shape: KeyShape }],
+  fields: [
+    { name: 'host', source: 'node', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'key', shape: ActionKeyShape },
+  ],
 }
 
 export const ActionShape: RecordShape = {
@@ -613,70 +644,77 @@ export const ActionShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'resource', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'key', shape: KeyShape },
+    { name: 'key', shape: ActionKeyShape },
     { name: 'task', shape: TaskShape },
-    { name: 'host', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'needs', shape: NeedShape },
+    { name: 'host', source: 'node', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'needs', source: 'requires', shape: RequiresShape },
     { name: 'optional', shape: { kind: 'bool' } },
     { name: 'runnable', shape: { kind: 'bool' } },
     { name: 'pseudo', shape: { kind: 'bool' } },
     { name: 'migratable', shape: { kind: 'bool' } },
-    { name: 'shown', shape: { kind: 'bool' } },
-    { name: 'aborts', shape: { kind: 'bool' } },
-    { name: 'anew', shape: { kind: 'bool' } },
+    { name: 'shown', source: 'alwaysInGraph', shape: { kind: 'bool' } },
+    { name: 'aborts', source: 'endsDanglingMigration', shape: { kind: 'bool' } },
+    { name: 'anew', source: 'reschedule', shape: { kind: 'bool' } },
     { name: 'priority', shape: { kind: 'int' } },
-    { name: 'least', shape: { kind: 'int' } },
+    { name: 'least', source: 'minRunnable', shape: { kind: 'int' } },
     { name: 'delay', shape: { kind: 'int' } },
-    { name: 'occasion', shape: { kind: 'option', of: TaskShape } },
+    { name: 'occasion', source: 'triggerTask', shape: { kind: 'option', of: TaskShape } },
     { name: 'reason', shape: { kind: 'option', of: CauseShape } },
   ],
 }
 
-export const BondShape: EnumShape = {
+export const OrderingFlagShape: EnumShape = {
   kind: 'enum',
   name: 'Bond',
+  source: 'OrderingFlag',
   cases: [
     { name: 'After', fields: [] },
-    { name: 'Implies', fields: [] },
-    { name: 'ImpliesThere', fields: [] },
-    { name: 'Implied', fields: [] },
-    { name: 'ImpliedPromoted', fields: [] },
-    { name: 'Blocks', fields: [] },
-    { name: 'Restarts', fields: [] },
-    { name: 'Migrates', fields: [] },
-    { name: 'Else', fields: [] },
-    { name: 'OneWay', fields: [] },
-    { name: 'Counts', fields: [] },
-    { name: 'ShowsNext', fields: [] },
-    { name: 'ShowsFirst', fields: [] },
-    { name: 'Cancels', fields: [] },
-    { name: 'Unsettled', fields: [] },
-    { name: 'OnlyOrder', fields: [] },
+    { name: 'Implies', source: 'FirstImpliesThen', fields: [] },
+    { name: 'ImpliesThere', source: 'FirstImpliesSameNodeThen', fields: [] },
+    { name: 'Implied', source: 'ThenImpliesFirst', fields: [] },
+    { name: 'ImpliedPromoted', source: 'PromotedThenImpliesFirst', fields: [] },
+    { name: 'Blocks', source: 'UnrunnableFirstBlocks', fields: [] },
+    { name: 'Restarts', source: 'IntermediateStop', fields: [] },
+    { name: 'Migrates', source: 'UnmigratableThenBlocks', fields: [] },
+    { name: 'Else', source: 'FirstElseThen', fields: [] },
+    { name: 'OneWay', source: 'AsymmetricOrder', fields: [] },
+    { name: 'Counts', source: 'MinRunnable', fields: [] },
+    { name: 'ShowsNext', source: 'ThenGraphed', fields: [] },
+    { name: 'ShowsFirst', source: 'FirstGraphed', fields: [] },
+    { name: 'Cancels', source: 'ThenCancelsFirst', fields: [] },
+    { name: 'Unsettled', source: 'NestedRemoteProbe', fields: [] },
+    { name: 'OnlyOrder', source: 'GuestAllowed', fields: [] },
     { name: 'Serial', fields: [] },
-    { name: 'Room', fields: [] },
-    { name: 'SameNode', fields: [] },
-    { name: 'SameNodeRequired', fields: [] },
-    { name: 'Unmigrated', fields: [] },
+    { name: 'Room', source: 'IfOnSameNodeOrTarget', fields: [] },
+    { name: 'SameNode', source: 'IfOnSameNode', fields: [] },
+    { name: 'SameNodeRequired', source: 'IfRequiredOnSameNode', fields: [] },
+    { name: 'Unmigrated', source: 'IfFirstUnmigratable', fields: [] },
   ],
 }
 
-export const TieShape: RecordShape = {
+export const ActionRelationShape: RecordShape = {
   kind: 'record',
   name: 'Tie',
+  source: 'ActionRelation',
   tag: false,
   fields: [
     { name: 'first', shape: { kind: 'int' } },
     { name: 'next', shape: { kind: 'int' } },
-    { name: 'bonds', shape: { kind: 'set', of: BondShape } },
+    { name: 'bonds', source: 'flags', shape: { kind: 'set', of: OrderingFlagShape } },
   ],
 }
 
-export const EndShape: EnumShape = {
+export const OrderingEndShape: EnumShape = {
   kind: 'enum',
   name: 'End',
+  source: 'OrderingEnd',
   cases: [
-    { name: 'Done', fields: [{ name: 'action', shape: { kind: 'int' } }] },
-    { name: 'Any', fields: [{ name: 'resource', shape: { kind: 'int' } }, { name: 'key', shape: KeyShape }] },
+    { name: 'Done', source: 'OneAction', fields: [{ name: 'action', shape: { kind: 'int' } }] },
+    {
+      name: 'Any',
+      source: 'ByKey',
+      fields: [{ name: 'resource', shape: { kind: 'int' } }, { name: 'key', shape: ActionKeyShape }],
+    },
   ],
 }
 
@@ -685,15 +723,16 @@ export const OrderingShape: RecordShape = {
   name: 'Ordering',
   tag: false,
   fields: [
-    { name: 'first', shape: EndShape },
-    { name: 'next', shape: EndShape },
-    { name: 'bonds', shape: { kind: 'set', of: BondShape } },
+    { name: 'first', shape: OrderingEndShape },
+    { name: 'next', shape: OrderingEndShape },
+    { name: 'bonds', source: 'flags', shape: { kind: 'set', of: OrderingFlagShape } },
   ],
 }
 
-export const PullShape: RecordShape = {
+export const ResolvedColocationShape: RecordShape = {
   kind: 'record',
   name: 'Pull',
+  source: 'ResolvedColocation',
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
@@ -708,45 +747,49 @@ export const PullShape: RecordShape = {
   ],
 }
 
-export const ShownShape: RecordShape = {
+export const ScoreSnapshotShape: RecordShape = {
   kind: 'record',
   name: 'Shown',
+  source: 'ScoreSnapshot',
   tag: false,
   fields: [
-    { name: 'sort', shape: SortShape },
+    { name: 'sort', source: 'variant', shape: ResourceVariantShape },
     { name: 'resource', shape: { kind: 'int' } },
     { name: 'scores', shape: { kind: 'list', of: { kind: 'option', of: { kind: 'int' } } } },
   ],
 }
 
-export const ChosenShape: RecordShape = {
+export const PromotionChoiceShape: RecordShape = {
   kind: 'record',
   name: 'Chosen',
+  source: 'PromotionChoice',
   tag: false,
   fields: [
     { name: 'resource', shape: { kind: 'int' } },
-    { name: 'host', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'host', source: 'node', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'score', shape: { kind: 'int' } },
   ],
 }
 
-export const ReasonShape: RecordShape = {
+export const ScoreReasonShape: RecordShape = {
   kind: 'record',
   name: 'Reason',
+  source: 'ScoreReason',
   tag: false,
   fields: [
     { name: 'resource', shape: { kind: 'int' } },
-    { name: 'host', shape: { kind: 'int' } },
+    { name: 'host', source: 'node', shape: { kind: 'int' } },
     { name: 'score', shape: { kind: 'int' } },
     { name: 'because', shape: { kind: 'text' } },
   ],
 }
 
-export const ShiftShape: EnumShape = {
+export const ScoreChangeShape: EnumShape = {
   kind: 'enum',
   name: 'Shift',
+  source: 'ScoreChange',
   cases: [
-    { name: 'OnOne', fields: [{ name: 'reason', shape: ReasonShape }] },
+    { name: 'OnOne', fields: [{ name: 'reason', shape: ScoreReasonShape }] },
     {
       name: 'OnAll',
       fields: [
@@ -759,36 +802,41 @@ export const ShiftShape: EnumShape = {
   ],
 }
 
-export const WorkShape: RecordShape = {
+export const SchedulerStateShape: RecordShape = {
   kind: 'record',
   name: 'Work',
+  source: 'SchedulerState',
   tag: false,
   fields: [
     { name: 'cib', shape: CibShape },
     { name: 'options', shape: OptionsShape },
-    { name: 'hosts', shape: { kind: 'list', of: HostShape } },
+    { name: 'hosts', source: 'nodes', shape: { kind: 'list', of: SchedulerNodeShape } },
     { name: 'resources', shape: { kind: 'list', of: ResourceShape } },
     { name: 'entries', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'int' } } },
-    { name: 'namesakes', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
+    {
+      name: 'namesakes',
+      source: 'resourcesOfEntry',
+      shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } },
+    },
     { name: 'top', shape: { kind: 'list', of: { kind: 'int' } } },
-    { name: 'locations', shape: { kind: 'list', of: SpotShape } },
-    { name: 'colocations', shape: { kind: 'list', of: PullShape } },
-    { name: 'wishes', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
-    { name: 'followers', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
+    { name: 'locations', shape: { kind: 'list', of: LocationScoresShape } },
+    { name: 'colocations', shape: { kind: 'list', of: ResolvedColocationShape } },
+    { name: 'wishes', source: 'thisWith', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
+    { name: 'followers', source: 'withThis', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
     { name: 'tickets', shape: { kind: 'list', of: TicketShape } },
     { name: 'orderings', shape: { kind: 'list', of: OrderingShape } },
     { name: 'actions', shape: { kind: 'list', of: ActionShape } },
-    { name: 'acts', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
-    { name: 'events', shape: { kind: 'map', key: EventShape, of: { kind: 'int' } } },
-    { name: 'ties', shape: { kind: 'list', of: TieShape } },
+    { name: 'acts', source: 'resourceActions', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
+    { name: 'events', source: 'nodeActions', shape: { kind: 'map', key: NodeActionKeyShape, of: { kind: 'int' } } },
+    { name: 'ties', source: 'relations', shape: { kind: 'list', of: ActionRelationShape } },
     { name: 'before', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
     { name: 'after', shape: { kind: 'list', of: { kind: 'list', of: { kind: 'int' } } } },
-    { name: 'losses', shape: { kind: 'list', of: { kind: 'int' } } },
-    { name: 'broken', shape: { kind: 'list', of: { kind: 'int' } } },
-    { name: 'moved', shape: { kind: 'list', of: { kind: 'int' } } },
-    { name: 'shown', shape: { kind: 'list', of: ShownShape } },
-    { name: 'chosen', shape: { kind: 'list', of: ChosenShape } },
-    { name: 'shifts', shape: { kind: 'list', of: ShiftShape } },
+    { name: 'losses', source: 'nodesToFence', shape: { kind: 'list', of: { kind: 'int' } } },
+    { name: 'broken', source: 'containersToStop', shape: { kind: 'list', of: { kind: 'int' } } },
+    { name: 'moved', source: 'changedActions', shape: { kind: 'list', of: { kind: 'int' } } },
+    { name: 'shown', source: 'scoreSnapshots', shape: { kind: 'list', of: ScoreSnapshotShape } },
+    { name: 'chosen', source: 'promotionChoices', shape: { kind: 'list', of: PromotionChoiceShape } },
+    { name: 'shifts', source: 'scoreChanges', shape: { kind: 'list', of: ScoreChangeShape } },
   ],
 }
 
@@ -811,19 +859,19 @@ export const noIndices: List<number> = List.of<number>()
  * Whether a node is a full cluster node, in the corosync membership. A satellite, which is Muster's remote node without a
  * connection resource (see unpack/nodes.mu), is a `ClusterMember` that is not in it.
  */
-export function isClusterNode(node: Host): boolean {
+export function isClusterNode(node: SchedulerNode): boolean {
   return node.reach === 'Member' && !has(node.attributes, '#satellite')
 }
 
 /** All resources with this ID: several if it is cloned. */
-export function allNamed(work: Work_, name2: string): List<number> {
+export function allNamed(work: SchedulerState, name2: string): List<number> {
   const e = get(work.entries, name2)
   if (e !== null) return itemAt(work.namesakes, e, '394:14')
   return List.of<number>()
 }
 
 /** The outermost ancestor of a resource, or the resource itself. The search stops below a bundle. */
-export function topOf(work: Work_, r: number): number {
+export function topOf(work: SchedulerState, r: number): number {
   let at2: number = r
   for (let turn = 0; itemAt(work.resources, at2, '401:9').parent !==
     itemAt(work.resources, at2, '401:38').bundle; turn++) {
@@ -834,7 +882,7 @@ export function topOf(work: Work_, r: number): number {
 }
 
 /** Whether a node can run resources. */
-export function available(h: Host): boolean {
+export function available(h: SchedulerNode): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
@@ -842,7 +890,7 @@ export function available(h: Host): boolean {
  * The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
  * resource requires fencing, a clean online node is preferred.
  */
-export function activeNodeOf(work: Work_, r: number): number | null {
+export function activeNodeOf(work: SchedulerState, r: number): number | null {
   const resource = itemAt(work.resources, r, '414:18')
   const m = resource.migration
   if (m !== null) {
@@ -867,7 +915,7 @@ export function activeNodeOf(work: Work_, r: number): number | null {
 }
 
 /** The current role of a primitive, or the highest role among the members of a group or clone. */
-export function roleOf(work: Work_, r: number): number {
+export function roleOf(work: SchedulerState, r: number): number {
   return nested(
     () => {
       return itemAt(work.resources, r, '428:6').sort === 'Bundle'
@@ -884,7 +932,7 @@ export function roleOf(work: Work_, r: number): number {
 }
 
 /** Like `roleOf`, for the role after the transition. */
-export function nextRoleOf(work: Work_, r: number): number {
+export function nextRoleOf(work: SchedulerState, r: number): number {
   return nested(
     () => {
       return itemAt(work.resources, r, '434:6').sort === 'Bundle'
@@ -901,7 +949,7 @@ export function nextRoleOf(work: Work_, r: number): number {
 }
 
 /** The nodes to which the primitives of a resource are assigned. */
-export function assignedNodesOf(work: Work_, r: number): List<number> {
+export function assignedNodesOf(work: SchedulerState, r: number): List<number> {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '440:18')
@@ -925,10 +973,46 @@ export function assignedNodesOf(work: Work_, r: number): List<number> {
 }
 
 /** The assigned node of a resource, or None unless there is exactly one. */
-export function assignedNodeOf(work: Work_, r: number): number | null {
+export function assignedNodeOf(work: SchedulerState, r: number): number | null {
   if (size(itemAt(work.resources, r, '458:6').members) === 0) {
     return itemAt(work.resources, r, '458:47').place
   }
   const all = assignedNodesOf(work, r)
   return size(all) === 1 ? itemAt(all, 0, '460:38') : null
 }
+
+// The serialised names, for programs that import them.
+export type Policy = NoQuorumPolicy
+export const PolicyShape = NoQuorumPolicyShape
+export type Placement = PlacementStrategy
+export const PlacementShape = PlacementStrategyShape
+export type Reach = NodeKind
+export const ReachShape = NodeKindShape
+export type Host = SchedulerNode
+export const HostShape = SchedulerNodeShape
+export type Need = Requires
+export const NeedShape = RequiresShape
+export type Key = ActionKey
+export const KeyShape = ActionKeyShape
+export type Event = NodeActionKey
+export const EventShape = NodeActionKeyShape
+export type Bond = OrderingFlag
+export const BondShape = OrderingFlagShape
+export type Tie = ActionRelation
+export const TieShape = ActionRelationShape
+export type End = OrderingEnd
+export const EndShape = OrderingEndShape
+export type Spot = LocationScores
+export const SpotShape = LocationScoresShape
+export type Pull = ResolvedColocation
+export const PullShape = ResolvedColocationShape
+export type Shown = ScoreSnapshot
+export const ShownShape = ScoreSnapshotShape
+export type Chosen = PromotionChoice
+export const ChosenShape = PromotionChoiceShape
+export type Reason = ScoreReason
+export const ReasonShape = ScoreReasonShape
+export type Shift = ScoreChange
+export const ShiftShape = ScoreChangeShape
+export type Work_ = SchedulerState
+export const WorkShape = SchedulerStateShape

@@ -30,7 +30,7 @@ export type Value = Rec & {
 /**
  * The `type` of a comparison: string, integer or number. Values that cannot be parsed so are compared as strings.
  */
-export type Kind = 'Text' | 'Whole' | 'Decimal'
+export type ComparisonType = 'Text' | 'Whole' | 'Decimal'
 
 export type Test = 'Defined' | 'Undefined' | 'Equal' | 'Unequal' | 'Less' | 'AtMost' | 'More' | 'AtLeast'
 
@@ -47,7 +47,7 @@ export type Rule =
     readonly name: string
     readonly test: Test
     readonly than: Value
-    readonly as: Kind
+    readonly as: ComparisonType
   }
   | Rec & {
     readonly kind: 'Agent'
@@ -59,7 +59,7 @@ export type Rule =
   | Rec & { readonly kind: 'Dated'; readonly expression: DateExpression; readonly holds: boolean }
 
 /** The context in which a rule is evaluated: node attributes, a resource agent and an operation. */
-export type About = Rec & {
+export type RuleContext = Rec & {
   readonly attributes: SortedMap<string, Value>
   readonly class: string
   readonly provider: string
@@ -69,7 +69,7 @@ export type About = Rec & {
 }
 
 /** A name-value set, which applies if its rule holds. */
-export type Block = Rec & { readonly rule: Rule; readonly values: SortedMap<string, Value> }
+export type NameValueSet = Rec & { readonly rule: Rule; readonly values: SortedMap<string, Value> }
 
 export const ValueShape: RecordShape = {
   kind: 'record',
@@ -85,9 +85,10 @@ export const ValueShape: RecordShape = {
   ],
 }
 
-export const KindShape: EnumShape = {
+export const ComparisonTypeShape: EnumShape = {
   kind: 'enum',
   name: 'Kind',
+  source: 'ComparisonType',
   cases: [{ name: 'Text', fields: [] }, { name: 'Whole', fields: [] }, { name: 'Decimal', fields: [] }],
 }
 
@@ -119,7 +120,7 @@ export const RuleShape: EnumShape = {
         { name: 'name', shape: { kind: 'text' } },
         { name: 'test', shape: TestShape },
         { name: 'than', shape: ValueShape },
-        { name: 'as', shape: KindShape },
+        { name: 'as', shape: ComparisonTypeShape },
       ],
     },
     {
@@ -144,9 +145,10 @@ export const RuleShape: EnumShape = {
   ] },
 }
 
-export const AboutShape: RecordShape = {
+export const RuleContextShape: RecordShape = {
   kind: 'record',
   name: 'About',
+  source: 'RuleContext',
   tag: false,
   fields: [
     { name: 'attributes', shape: { kind: 'map', key: { kind: 'text' }, of: ValueShape } },
@@ -158,9 +160,10 @@ export const AboutShape: RecordShape = {
   ],
 }
 
-export const BlockShape: RecordShape = {
+export const NameValueSetShape: RecordShape = {
   kind: 'record',
   name: 'Block',
+  source: 'NameValueSet',
   tag: false,
   fields: [
     { name: 'rule', shape: RuleShape },
@@ -168,10 +171,10 @@ export const BlockShape: RecordShape = {
   ],
 }
 
-const About$ = maker<About>('attributes', 'class', 'provider', 'type', 'operation', 'interval')
+const RuleContext$ = maker<RuleContext>('attributes', 'class', 'provider', 'type', 'operation', 'interval')
 
 /** The empty context. */
-export const emptyContext: About = About$({
+export const emptyContext: RuleContext = RuleContext$({
   attributes: emptyMap<string, Value>(),
   class: '',
   provider: '',
@@ -180,7 +183,7 @@ export const emptyContext: About = About$({
   interval: 0,
 })
 
-export function holds(rule: Rule, context: About): boolean {
+export function holds(rule: Rule, context: RuleContext): boolean {
   return nested(
     () => {
       if (rule.kind === 'All') {
@@ -225,7 +228,7 @@ export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boole
   return holds(rule, alter(emptyContext, { attributes }))
 }
 
-export function passesTest(value: Value | null, test: Test, than: Value, as2: Kind): boolean {
+export function passesTest(value: Value | null, test: Test, than: Value, as2: ComparisonType): boolean {
   if (value === null) return test === 'Undefined' || test === 'Unequal'
   if (test === 'Defined') return true
   if (test === 'Undefined') return false
@@ -238,7 +241,7 @@ export function passesTest(value: Value | null, test: Test, than: Value, as2: Ki
 }
 
 /** Compares two values; the result is negative if `a` is less. */
-export function compareValues(a: Value, b: Value, as2: Kind): number {
+export function compareValues(a: Value, b: Value, as2: ComparisonType): number {
   const x2: number | null = (as2 === 'Whole' ? a.number : as2 === 'Decimal' ? a.thousandths : null) as number | null
   const y: number | null = (as2 === 'Whole' ? b.number : as2 === 'Decimal' ? b.thousandths : null) as number | null
   if (x2 !== null && y !== null) {
@@ -248,7 +251,7 @@ export function compareValues(a: Value, b: Value, as2: Kind): number {
 }
 
 /** Merges the sets whose rules hold. The first set that defines a name gives its value. */
-export function merged(valueSets: List<Block>, context: About): SortedMap<string, Value> {
+export function merged(valueSets: List<NameValueSet>, context: RuleContext): SortedMap<string, Value> {
   let all: SortedMap<string, Value> = emptyMap<string, Value>()
   for (const valueSet of valueSets.items) {
     if (holds(valueSet.rule, context)) {
@@ -294,3 +297,11 @@ export function textValue(values: SortedMap<string, Value>, name2: string, other
   if (v !== null) return v.text
   return otherwise
 }
+
+// The serialised names, for programs that import them.
+export type Kind = ComparisonType
+export const KindShape = ComparisonTypeShape
+export type About = RuleContext
+export const AboutShape = RuleContextShape
+export type Block = NameValueSet
+export const BlockShape = NameValueSetShape

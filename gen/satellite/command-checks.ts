@@ -4,9 +4,9 @@ import type { NodeId } from '../../src/core/machine.ts'
 import { emptySet, get, has, keysOf, size, subset, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
-import { type Known, parentOf } from '../satellite/messages.ts'
-import { type Room, withFreeCapacity } from '../satellite/placement.ts'
-import type { Steering } from '../satellite/satellite.ts'
+import { type SatelliteEntry, parentOf } from '../satellite/messages.ts'
+import { type ParentLoads, withFreeCapacity } from '../satellite/placement.ts'
+import type { SatelliteCommand } from '../satellite/satellite.ts'
 
 /** Validates an operator's commands for satellites. */
 
@@ -17,9 +17,9 @@ const { valueAt } = partialOps(file)
  * The reason to refuse a command, if any. `present` lists the parents on this ring, including those without capacity.
  */
 export function refusalOf(
-  command: Steering,
-  known: SortedMap<NodeId, Known>,
-  loads: Room,
+  command: SatelliteCommand,
+  known: SortedMap<NodeId, SatelliteEntry>,
+  loads: ParentLoads,
   drained: SortedSet<NodeId>,
   present: SortedSet<NodeId>,
 ): string | null {

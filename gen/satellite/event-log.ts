@@ -5,7 +5,7 @@ import { alter, dropKeys, emptyMap, emptySet, get, has, only, put, size, union, 
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type List, type Rec, type SortedMap, type SortedSet, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Place, PlaceShape, precedes } from '../satellite/satellite.ts'
+import { type SequenceNumber, SequenceNumberShape, precedes } from '../satellite/satellite.ts'
 import { type GroupPid, GroupPidShape, type Payload, PayloadShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
@@ -25,13 +25,13 @@ export type Directory = Rec & {
 }
 
 /** An event for satellites. */
-export type News =
+export type LogEvent =
   | Rec & {
     readonly kind: 'Said'
     readonly payload: Payload
     readonly from: NodeId
     readonly number: number
-    readonly born: Place | null
+    /** firstEpoch */ readonly born: SequenceNumber | null
     readonly audience: SortedSet<NodeId>
   }
   | Rec & {
@@ -49,7 +49,7 @@ export type News =
   }
 
 /** An event with its sequence number. */
-export type Entry = Rec & { readonly place: Place; readonly news: News }
+export type Entry = Rec & { /** sequence */ readonly place: SequenceNumber; /** event */ readonly news: LogEvent }
 
 export const DirectoryShape: RecordShape = {
   kind: 'record',
@@ -61,17 +61,19 @@ export const DirectoryShape: RecordShape = {
   ],
 }
 
-export const NewsShape: EnumShape = {
+export const LogEventShape: EnumShape = {
   kind: 'enum',
   name: 'News',
+  source: 'LogEvent',
   cases: [
     {
       name: 'Said',
+      source: 'GroupDelivery',
       fields: [
         { name: 'payload', shape: PayloadShape },
         { name: 'from', shape: { kind: 'node' } },
         { name: 'number', shape: { kind: 'int' } },
-        { name: 'born', shape: { kind: 'option', of: PlaceShape } },
+        { name: 'born', source: 'firstEpoch', shape: { kind: 'option', of: SequenceNumberShape } },
         { name: 'audience', shape: { kind: 'set', of: { kind: 'node' } } },
       ],
     },
@@ -85,6 +87,7 @@ export const NewsShape: EnumShape = {
     },
     {
       name: 'Introduced',
+      source: 'JoinSnapshot',
       fields: [
         { name: 'satellite', shape: { kind: 'node' } },
         { name: 'ring', shape: RingShape },
@@ -99,7 +102,10 @@ export const EntryShape: RecordShape = {
   kind: 'record',
   name: 'Entry',
   tag: false,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'news', shape: NewsShape }],
+  fields: [
+    { name: 'place', source: 'sequence', shape: SequenceNumberShape },
+    { name: 'news', source: 'event', shape: LogEventShape },
+  ],
 }
 
 export function groupsOf(processes: SortedSet<GroupPid>): SortedSet<string> {
@@ -201,7 +207,7 @@ export function isRelayed(payload: Payload): boolean {
 }
 
 /** The payload size of an event, in bytes. All events but group messages and their fragments count as 0. */
-export function weightOf(event: News): number {
+export function weightOf(event: LogEvent): number {
   if (event.kind === 'Said' && event.payload.kind === 'GroupMcast') {
     const bytes = event.payload.size
     return bytes
@@ -214,7 +220,7 @@ export function weightOf(event: News): number {
 }
 
 /** The number of entries up to and including `sequence`, by binary search. */
-export function countUpTo(entries: List<Entry>, sequence: Place): number {
+export function countUpTo(entries: List<Entry>, sequence: SequenceNumber): number {
   let low: number = 0
   let high: number = size(entries)
   for (let turn = 0; low < high; turn++) {
@@ -230,7 +236,7 @@ export function countUpTo(entries: List<Entry>, sequence: Place): number {
 }
 
 /** Whether the satellite is a recipient of the event. */
-export function isFor(event: News, satellite: NodeId): boolean {
+export function isFor(event: LogEvent, satellite: NodeId): boolean {
   if (event.kind === 'Said') {
     const { audience } = event
     return has(audience, satellite)
@@ -239,3 +245,7 @@ export function isFor(event: News, satellite: NodeId): boolean {
   const { satellite: joiner } = event
   return joiner === satellite
 }
+
+// The serialised names, for programs that import them.
+export type News = LogEvent
+export const NewsShape = LogEventShape

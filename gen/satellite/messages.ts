@@ -6,14 +6,14 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same } from '../../src/core/value.ts'
 import {
-  type Debt,
-  DebtShape,
-  type Place,
-  PlaceShape,
-  type Saying,
-  SayingShape,
-  type Steering,
-  SteeringShape,
+  type NumberedMessage,
+  NumberedMessageShape,
+  type OutboxState,
+  OutboxStateShape,
+  type SatelliteCommand,
+  SatelliteCommandShape,
+  type SequenceNumber,
+  SequenceNumberShape,
   precedes,
 } from '../satellite/satellite.ts'
 import { type GroupPid, GroupPidShape, type Ring, RingShape } from '../totem/types.ts'
@@ -30,10 +30,10 @@ const { div, int, min, range, valueAt } = partialOps(file)
  * The owner of a satellite. It starts without one (`NoParent`), is assigned to a parent (`AssignedTo`), is claimed by that parent
  * (`Claimed`), and is held once it has accepted (`Held`). `epoch` is the sequence number of the claim.
  */
-export type Whose =
+export type Ownership =
   | Rec & { readonly kind: 'Nobodys' }
-  | Rec & { readonly kind: 'Claimed'; readonly parent: NodeId; readonly bond: Place }
-  | Rec & { readonly kind: 'Held'; readonly parent: NodeId; readonly bond: Place }
+  | Rec & { readonly kind: 'Claimed'; readonly parent: NodeId; /** epoch */ readonly bond: SequenceNumber }
+  | Rec & { readonly kind: 'Held'; readonly parent: NodeId; /** epoch */ readonly bond: SequenceNumber }
   | Rec & { readonly kind: 'Due'; readonly parent: NodeId }
 
 /**
@@ -45,22 +45,22 @@ export type Whose =
  * - `processes`: its processes that are in groups.
  * - `gone`: it is unreachable, has shut down or was abandoned without quorum, and its processes have left their groups.
  */
-export type Known = Rec & {
-  readonly whose: Whose
+export type SatelliteEntry = Rec & {
+  /** owner */ readonly whose: Ownership
   readonly tried: SortedSet<NodeId>
-  readonly life: number
-  readonly told: number
-  readonly own: SortedSet<GroupPid>
+  /** incarnation */ readonly life: number
+  /** deliveredUpTo */ readonly told: number
+  /** processes */ readonly own: SortedSet<GroupPid>
   readonly gone: boolean
-  readonly born: Place | null
+  /** firstEpoch */ readonly born: SequenceNumber | null
 }
 
 /**
  * The replicated state, or one part of it during a transfer. `prefers`: the preferred parents of each satellite, best first.
  * `drained`: the parents that an operator has taken out of service.
  */
-export type Knowledge = Rec & {
-  readonly known: SortedMap<NodeId, Known>
+export type SatelliteTable = Rec & {
+  readonly known: SortedMap<NodeId, SatelliteEntry>
   readonly prefers: SortedMap<NodeId, List<NodeId>>
   readonly drained: SortedSet<NodeId>
 }
@@ -74,32 +74,32 @@ export type Knowledge = Rec & {
  * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
  * - `ringOffset`: the offset that it adds to ring sequence numbers, so that epochs still increase after ring ids have restarted.
  */
-export type Stance = Rec & {
+export type SyncReport = Rec & {
   readonly quorate: boolean
-  readonly at: Place
+  readonly at: SequenceNumber
   readonly intact: boolean
-  readonly heard: Place
-  readonly keeps: SortedSet<NodeId>
+  /** lastEventAt */ readonly heard: SequenceNumber
+  /** openSessions */ readonly keeps: SortedSet<NodeId>
   readonly capacity: number
   readonly parents: SortedSet<NodeId>
-  readonly lead: number
+  /** ringOffset */ readonly lead: number
 }
 
 /** The report of a parent that uses the earlier protocol. */
-export type Report = Rec & {
+export type LegacyReport = Rec & {
   readonly quorate: boolean
-  readonly at: Place
-  readonly heard: Place
+  readonly at: SequenceNumber
+  readonly heard: SequenceNumber
   readonly keeps: SortedSet<NodeId>
-  readonly known: SortedMap<NodeId, Reported>
+  readonly known: SortedMap<NodeId, LegacyEntry>
 }
 
 /**
  * A satellite's entry in a `LegacyReport`. Both types keep the released names of the fields that `SyncReport` and `SatelliteEntry`
  * describe.
  */
-export type Reported = Rec & {
-  readonly whose: Whose
+export type LegacyEntry = Rec & {
+  readonly whose: Ownership
   readonly tried: SortedSet<NodeId>
   readonly life: number
   readonly told: number
@@ -110,113 +110,154 @@ export type Reported = Rec & {
 /**
  * The contents of a satellite's `Welcome` and `OutboxReport`. `resumes`: it has received a `GroupSnapshot` in this incarnation.
  */
-export type Arrival = Rec & {
-  readonly life: number
-  readonly own: SortedSet<GroupPid>
+export type Handshake = Rec & {
+  /** incarnation */ readonly life: number
+  /** processes */ readonly own: SortedSet<GroupPid>
   readonly resumes: boolean
-  readonly debt: Debt | null
+  /** outbox */ readonly debt: OutboxState | null
 }
 
 /** The messages between parents. */
-export type Word =
-  | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
+export type ParentMessage =
+  | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: LegacyReport }
   | Rec & { readonly kind: 'Claim'; readonly satellites: SortedSet<NodeId> }
-  | Rec & { readonly kind: 'Unbind'; readonly satellite: NodeId; readonly bond: Place }
-  | Rec & { readonly kind: 'Says'; readonly satellite: NodeId; readonly life: number; readonly saying: Saying }
-  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly round: number; readonly stance: Stance }
+  | Rec & { readonly kind: 'Unbind'; readonly satellite: NodeId; /** epoch */ readonly bond: SequenceNumber }
+  | Rec & {
+    readonly kind: 'Says'
+    readonly satellite: NodeId
+    /** incarnation */ readonly life: number
+    /** numbered */ readonly saying: NumberedMessage
+  }
+  | Rec & {
+    readonly kind: 'Brings'
+    readonly ring: Ring
+    readonly round: number
+    /** summary */ readonly stance: SyncReport
+  }
   | Rec & {
     readonly kind: 'Knows'
     readonly ring: Ring
     readonly round: number
-    readonly part: Knowledge
+    readonly part: SatelliteTable
     readonly complete: boolean
   }
   | Rec & { readonly kind: 'HasQuorum'; readonly quorate: boolean }
   | Rec & { readonly kind: 'Regroup' }
-  | Rec & { readonly kind: 'Binds'; readonly satellite: NodeId; readonly bond: Place; readonly arrival: Arrival }
-  | Rec & { readonly kind: 'Parts'; readonly satellite: NodeId; readonly bond: Place }
+  | Rec & {
+    readonly kind: 'Binds'
+    readonly satellite: NodeId
+    /** epoch */ readonly bond: SequenceNumber
+    /** handshake */ readonly arrival: Handshake
+  }
+  | Rec & { readonly kind: 'Parts'; readonly satellite: NodeId; /** epoch */ readonly bond: SequenceNumber }
   | Rec & { readonly kind: 'Retry'; readonly satellites: SortedSet<NodeId>; readonly thorough: boolean }
   | Rec & { readonly kind: 'Lists'; readonly prefers: SortedMap<NodeId, List<NodeId>> }
   | Rec & { readonly kind: 'Unlists'; readonly satellites: SortedSet<NodeId> }
-  | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
-  | Rec & { readonly kind: 'Overtakes'; readonly satellite: NodeId; readonly bond: Place; readonly reached: Place }
+  | Rec & { readonly kind: 'Steers'; readonly request: number; /** command */ readonly steering: SatelliteCommand }
+  | Rec & {
+    readonly kind: 'Overtakes'
+    readonly satellite: NodeId
+    /** epoch */ readonly bond: SequenceNumber
+    readonly reached: SequenceNumber
+  }
 
 /** Multicasts a message to all ring members, including this one. */
-export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
+export type ParentMulticast = Rec & { readonly kind: 'Tell'; /** content */ readonly word: ParentMessage }
 
 /** Delivers a message, in the ring's total order. */
-export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
+export type ParentDeliver = Rec & {
+  readonly kind: 'Told'
+  /** content */ readonly word: ParentMessage
+  readonly from: NodeId
+}
 
 /**
  * A connection to a satellite that this parent has claimed. `incarnation` and `last` come from its `Welcome` (`incarnation` is 0 until
  * then). `outbox` holds its `OutboxReport` until the `Welcome` arrives. `last` is the satellite's position in the total order.
  */
 export type Session = Rec & {
-  readonly bond: Place
-  readonly life: number
-  readonly last: Place | null
-  readonly debt: Debt | null
+  /** epoch */ readonly bond: SequenceNumber
+  /** incarnation */ readonly life: number
+  readonly last: SequenceNumber | null
+  /** outbox */ readonly debt: OutboxState | null
 }
 
-export const WhoseShape: EnumShape = {
+export const OwnershipShape: EnumShape = {
   kind: 'enum',
   name: 'Whose',
+  source: 'Ownership',
   cases: [
-    { name: 'Nobodys', fields: [] },
-    { name: 'Claimed', fields: [{ name: 'parent', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }] },
-    { name: 'Held', fields: [{ name: 'parent', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }] },
-    { name: 'Due', fields: [{ name: 'parent', shape: { kind: 'node' } }] },
+    { name: 'Nobodys', source: 'NoParent', fields: [] },
+    {
+      name: 'Claimed',
+      fields: [
+        { name: 'parent', shape: { kind: 'node' } },
+        { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+      ],
+    },
+    {
+      name: 'Held',
+      fields: [
+        { name: 'parent', shape: { kind: 'node' } },
+        { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+      ],
+    },
+    { name: 'Due', source: 'AssignedTo', fields: [{ name: 'parent', shape: { kind: 'node' } }] },
   ],
 }
 
-export const KnownShape: RecordShape = {
+export const SatelliteEntryShape: RecordShape = {
   kind: 'record',
   name: 'Known',
+  source: 'SatelliteEntry',
   tag: false,
   fields: [
-    { name: 'whose', shape: WhoseShape },
+    { name: 'whose', source: 'owner', shape: OwnershipShape },
     { name: 'tried', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'life', shape: { kind: 'int' } },
-    { name: 'told', shape: { kind: 'int' } },
-    { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
+    { name: 'life', source: 'incarnation', shape: { kind: 'int' } },
+    { name: 'told', source: 'deliveredUpTo', shape: { kind: 'int' } },
+    { name: 'own', source: 'processes', shape: { kind: 'set', of: GroupPidShape } },
     { name: 'gone', shape: { kind: 'bool' } },
-    { name: 'born', shape: { kind: 'option', of: PlaceShape } },
+    { name: 'born', source: 'firstEpoch', shape: { kind: 'option', of: SequenceNumberShape } },
   ],
 }
 
-export const KnowledgeShape: RecordShape = {
+export const SatelliteTableShape: RecordShape = {
   kind: 'record',
   name: 'Knowledge',
+  source: 'SatelliteTable',
   tag: false,
   fields: [
-    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: KnownShape } },
+    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: SatelliteEntryShape } },
     { name: 'prefers', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'node' } } } },
     { name: 'drained', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
 }
 
-export const StanceShape: RecordShape = {
+export const SyncReportShape: RecordShape = {
   kind: 'record',
   name: 'Stance',
+  source: 'SyncReport',
   tag: false,
   fields: [
     { name: 'quorate', shape: { kind: 'bool' } },
-    { name: 'at', shape: PlaceShape },
+    { name: 'at', shape: SequenceNumberShape },
     { name: 'intact', shape: { kind: 'bool' } },
-    { name: 'heard', shape: PlaceShape },
-    { name: 'keeps', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'heard', source: 'lastEventAt', shape: SequenceNumberShape },
+    { name: 'keeps', source: 'openSessions', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'capacity', shape: { kind: 'int' } },
     { name: 'parents', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'lead', shape: { kind: 'int' } },
+    { name: 'lead', source: 'ringOffset', shape: { kind: 'int' } },
   ],
 }
 
-export const ReportedShape: RecordShape = {
+export const LegacyEntryShape: RecordShape = {
   kind: 'record',
   name: 'Reported',
+  source: 'LegacyEntry',
   tag: false,
   fields: [
-    { name: 'whose', shape: WhoseShape },
+    { name: 'whose', shape: OwnershipShape },
     { name: 'tried', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'life', shape: { kind: 'int' } },
     { name: 'told', shape: { kind: 'int' } },
@@ -225,74 +266,98 @@ export const ReportedShape: RecordShape = {
   ],
 }
 
-export const ReportShape: RecordShape = {
+export const LegacyReportShape: RecordShape = {
   kind: 'record',
   name: 'Report',
+  source: 'LegacyReport',
   tag: false,
   fields: [
     { name: 'quorate', shape: { kind: 'bool' } },
-    { name: 'at', shape: PlaceShape },
-    { name: 'heard', shape: PlaceShape },
+    { name: 'at', shape: SequenceNumberShape },
+    { name: 'heard', shape: SequenceNumberShape },
     { name: 'keeps', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: ReportedShape } },
+    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: LegacyEntryShape } },
   ],
 }
 
-export const ArrivalShape: RecordShape = {
+export const HandshakeShape: RecordShape = {
   kind: 'record',
   name: 'Arrival',
+  source: 'Handshake',
   tag: false,
   fields: [
-    { name: 'life', shape: { kind: 'int' } },
-    { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
+    { name: 'life', source: 'incarnation', shape: { kind: 'int' } },
+    { name: 'own', source: 'processes', shape: { kind: 'set', of: GroupPidShape } },
     { name: 'resumes', shape: { kind: 'bool' } },
-    { name: 'debt', shape: { kind: 'option', of: DebtShape } },
+    { name: 'debt', source: 'outbox', shape: { kind: 'option', of: OutboxStateShape } },
   ],
 }
 
-export const WordShape: EnumShape = {
+export const ParentMessageShape: EnumShape = {
   kind: 'enum',
   name: 'Word',
+  source: 'ParentMessage',
   cases: [
-    { name: 'Standing', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
-    { name: 'Claim', fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }] },
-    { name: 'Unbind', fields: [{ name: 'satellite', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }] },
     {
-      name: 'Says',
+      name: 'Standing',
+      source: 'LegacySync',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: LegacyReportShape }],
+    },
+    { name: 'Claim', fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }] },
+    {
+      name: 'Unbind',
       fields: [
         { name: 'satellite', shape: { kind: 'node' } },
-        { name: 'life', shape: { kind: 'int' } },
-        { name: 'saying', shape: SayingShape },
+        { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+      ],
+    },
+    {
+      name: 'Says',
+      source: 'SatelliteMulticast',
+      fields: [
+        { name: 'satellite', shape: { kind: 'node' } },
+        { name: 'life', source: 'incarnation', shape: { kind: 'int' } },
+        { name: 'saying', source: 'numbered', shape: NumberedMessageShape },
       ],
     },
     {
       name: 'Brings',
+      source: 'SyncSummary',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'round', shape: { kind: 'int' } },
-        { name: 'stance', shape: StanceShape },
+        { name: 'stance', source: 'summary', shape: SyncReportShape },
       ],
     },
     {
       name: 'Knows',
+      source: 'TablePart',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'round', shape: { kind: 'int' } },
-        { name: 'part', shape: KnowledgeShape },
+        { name: 'part', shape: SatelliteTableShape },
         { name: 'complete', shape: { kind: 'bool' } },
       ],
     },
-    { name: 'HasQuorum', fields: [{ name: 'quorate', shape: { kind: 'bool' } }] },
-    { name: 'Regroup', fields: [] },
+    { name: 'HasQuorum', source: 'ParentQuorum', fields: [{ name: 'quorate', shape: { kind: 'bool' } }] },
+    { name: 'Regroup', source: 'RestartSync', fields: [] },
     {
       name: 'Binds',
+      source: 'Bind',
       fields: [
         { name: 'satellite', shape: { kind: 'node' } },
-        { name: 'bond', shape: PlaceShape },
-        { name: 'arrival', shape: ArrivalShape },
+        { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+        { name: 'arrival', source: 'handshake', shape: HandshakeShape },
       ],
     },
-    { name: 'Parts', fields: [{ name: 'satellite', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }] },
+    {
+      name: 'Parts',
+      source: 'SatelliteShutdown',
+      fields: [
+        { name: 'satellite', shape: { kind: 'node' } },
+        { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+      ],
+    },
     {
       name: 'Retry',
       fields: [
@@ -302,38 +367,50 @@ export const WordShape: EnumShape = {
     },
     {
       name: 'Lists',
+      source: 'AddSatellites',
       fields: [
         { name: 'prefers', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'node' } } } },
       ],
     },
-    { name: 'Unlists', fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }] },
+    {
+      name: 'Unlists',
+      source: 'RemoveSatellites',
+      fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }],
+    },
     {
       name: 'Steers',
-      fields: [{ name: 'request', shape: { kind: 'int' } }, { name: 'steering', shape: SteeringShape }],
+      source: 'ParentCommand',
+      fields: [
+        { name: 'request', shape: { kind: 'int' } },
+        { name: 'steering', source: 'command', shape: SatelliteCommandShape },
+      ],
     },
     {
       name: 'Overtakes',
+      source: 'EpochRejected',
       fields: [
         { name: 'satellite', shape: { kind: 'node' } },
-        { name: 'bond', shape: PlaceShape },
-        { name: 'reached', shape: PlaceShape },
+        { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+        { name: 'reached', shape: SequenceNumberShape },
       ],
     },
   ],
 }
 
-export const TellShape: RecordShape = {
+export const ParentMulticastShape: RecordShape = {
   kind: 'record',
   name: 'Tell',
+  source: 'ParentMulticast',
   tag: true,
-  fields: [{ name: 'word', shape: WordShape }],
+  fields: [{ name: 'word', source: 'content', shape: ParentMessageShape }],
 }
 
-export const ToldShape: RecordShape = {
+export const ParentDeliverShape: RecordShape = {
   kind: 'record',
   name: 'Told',
+  source: 'ParentDeliver',
   tag: true,
-  fields: [{ name: 'word', shape: WordShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'word', source: 'content', shape: ParentMessageShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
 export const SessionShape: RecordShape = {
@@ -341,16 +418,16 @@ export const SessionShape: RecordShape = {
   name: 'Session',
   tag: false,
   fields: [
-    { name: 'bond', shape: PlaceShape },
-    { name: 'life', shape: { kind: 'int' } },
-    { name: 'last', shape: { kind: 'option', of: PlaceShape } },
-    { name: 'debt', shape: { kind: 'option', of: DebtShape } },
+    { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+    { name: 'life', source: 'incarnation', shape: { kind: 'int' } },
+    { name: 'last', shape: { kind: 'option', of: SequenceNumberShape } },
+    { name: 'debt', source: 'outbox', shape: { kind: 'option', of: OutboxStateShape } },
   ],
 }
 
-const Knowledge$ = maker<Knowledge>('known', 'prefers', 'drained')
-const Nobodys$ = maker<Whose>('kind')
-const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
+const SatelliteTable$ = maker<SatelliteTable>('known', 'prefers', 'drained')
+const NoParent$ = maker<Ownership>('kind')
+const SatelliteEntry$ = maker<SatelliteEntry>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
 
 /**
  * The value of `SatelliteEntry.deliveredUpTo` for a satellite that sends no `OutboxReport` and whose count the parents have lost. Its
@@ -369,8 +446,8 @@ export const satellitesPerMessage: number = 250
 export const unsynchronised: number = -1000000000
 
 /** A table without satellites. */
-export const emptyTable: Knowledge = Knowledge$({
-  known: emptyMap<NodeId, Known>(),
+export const emptyTable: SatelliteTable = SatelliteTable$({
+  known: emptyMap<NodeId, SatelliteEntry>(),
   prefers: emptyMap<NodeId, List<NodeId>>(),
   drained: emptySet<NodeId>(),
 })
@@ -379,19 +456,19 @@ export const emptyTable: Knowledge = Knowledge$({
  * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `openSessions`. Earlier
  * releases ignore that id, whereas they could not decode a report with an additional field.
  */
-export function supportsLastResort(parent: NodeId, summary: Stance): boolean {
+export function supportsLastResort(parent: NodeId, summary: SyncReport): boolean {
   return has(summary.keeps, parent)
 }
 
 /** A report's `at` without the ring offset, which one side of a partition may have raised on its own. */
-export function withoutOffset(summary: Stance): Place {
+export function withoutOffset(summary: SyncReport): SequenceNumber {
   return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '68:55') }) })
 }
 
 /** The entry of a satellite that has never been adopted. */
-export function newEntry(): Known {
-  return Known$({
-    whose: Nobodys$({ kind: 'Nobodys' }),
+export function newEntry(): SatelliteEntry {
+  return SatelliteEntry$({
+    whose: NoParent$({ kind: 'Nobodys' }),
     tried: emptySet<NodeId>(),
     life: 0,
     told: 0,
@@ -402,7 +479,7 @@ export function newEntry(): Known {
 }
 
 /** The parent to which a satellite is assigned, or which has claimed or holds it. */
-export function parentOf(owner: Whose): NodeId | null {
+export function parentOf(owner: Ownership): NodeId | null {
   if (owner.kind === 'Nobodys') return null
   if (owner.kind === 'Due') {
     const { parent } = owner
@@ -420,7 +497,7 @@ export function parentOf(owner: Whose): NodeId | null {
  * The parent with the latest state: by `at`, then by `lastEventAt`. Ties go to the lowest id, so that all choose the same table even if
  * the tied parents have diverged.
  */
-export function mostRecentParent(reports: SortedMap<NodeId, Stance>): NodeId {
+export function mostRecentParent(reports: SortedMap<NodeId, SyncReport>): NodeId {
   let best: NodeId = min(keysOf(reports), '158:14')
   for (const [n, theirs] of pairs(reports)) {
     const ours = valueAt(reports, best, '160:16')
@@ -441,3 +518,25 @@ export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> 
     ),
   )
 }
+
+// The serialised names, for programs that import them.
+export type Whose = Ownership
+export const WhoseShape = OwnershipShape
+export type Known = SatelliteEntry
+export const KnownShape = SatelliteEntryShape
+export type Knowledge = SatelliteTable
+export const KnowledgeShape = SatelliteTableShape
+export type Stance = SyncReport
+export const StanceShape = SyncReportShape
+export type Report = LegacyReport
+export const ReportShape = LegacyReportShape
+export type Reported = LegacyEntry
+export const ReportedShape = LegacyEntryShape
+export type Arrival = Handshake
+export const ArrivalShape = HandshakeShape
+export type Word = ParentMessage
+export const WordShape = ParentMessageShape
+export type Tell = ParentMulticast
+export const TellShape = ParentMulticastShape
+export type Told = ParentDeliver
+export const ToldShape = ParentDeliverShape

@@ -51,7 +51,7 @@ import {
   DirectoryShape,
   type Entry,
   EntryShape,
-  type News,
+  type LogEvent,
   byGroups,
   countUpTo,
   groupOf,
@@ -65,23 +65,23 @@ import {
   withProcesses,
 } from '../satellite/event-log.ts'
 import {
-  type Arrival,
-  type Knowledge,
-  KnowledgeShape,
-  type Known,
-  KnownShape,
-  type Report,
-  type Reported,
+  type Handshake,
+  type LegacyEntry,
+  type LegacyReport,
+  type Ownership,
+  type ParentDeliver,
+  ParentDeliverShape,
+  type ParentMessage,
+  type ParentMulticast,
+  ParentMulticastShape,
+  type SatelliteEntry,
+  SatelliteEntryShape,
+  type SatelliteTable,
+  SatelliteTableShape,
   type Session,
   SessionShape,
-  type Stance,
-  StanceShape,
-  type Tell,
-  TellShape,
-  type Told,
-  ToldShape,
-  type Whose,
-  type Word,
+  type SyncReport,
+  SyncReportShape,
   emptyTable,
   inParts,
   mostRecentParent,
@@ -91,14 +91,14 @@ import {
   uncounted,
   unsynchronised,
 } from '../satellite/messages.ts'
-import { type Room, betterParent, chooseParent, unlimited, withFreeCapacity } from '../satellite/placement.ts'
+import { type ParentLoads, betterParent, chooseParent, unlimited, withFreeCapacity } from '../satellite/placement.ts'
 import {
   type Adopted,
   AdoptedShape,
-  type Ahead,
-  AheadShape,
-  type Down,
-  DownShape,
+  type Downstream,
+  DownstreamShape,
+  type GroupSnapshot,
+  GroupSnapshotShape,
   type Hello,
   HelloShape,
   type Leaving,
@@ -107,22 +107,20 @@ import {
   LinkedShape,
   type Lost,
   LostShape,
-  type Mark,
-  MarkShape,
+  type MessageId,
+  MessageIdShape,
+  type NumberedMessage,
   type OlderParent,
   OlderParentShape,
   type Orphaned,
   OrphanedShape,
-  type Owes,
-  OwesShape,
-  type Place,
-  PlaceShape,
+  type OutboxReport,
+  OutboxReportShape,
   type Relayed,
   RelayedShape,
   type Release,
   ReleaseShape,
-  type Roster,
-  RosterShape,
+  type SatelliteCommand,
   type SatelliteIdTaken,
   SatelliteIdTakenShape,
   type SatelliteLeft,
@@ -133,18 +131,20 @@ import {
   SatellitesReloadedShape,
   type SatellitesSteered,
   SatellitesSteeredShape,
-  type Saying,
-  type Stamp,
-  StampShape,
+  type SequenceNumber,
+  SequenceNumberShape,
+  type SessionRefused,
+  SessionRefusedShape,
+  type StaleEpoch,
+  StaleEpochShape,
   type SteerSatellites,
   SteerSatellitesShape,
-  type Steering,
-  type Taken,
-  TakenShape,
   type Unlinked,
   UnlinkedShape,
-  type Up,
-  UpShape,
+  type Upstream,
+  UpstreamShape,
+  type Watermark,
+  WatermarkShape,
   type Welcome,
   WelcomeShape,
   isDuplicate,
@@ -231,63 +231,63 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
 const file = 'spec/satellite/parent.mu'
 const { div, int, itemAt, max, min, mod, round, valueAt } = partialOps(file)
 
-const again$ = maker<Named>('kind')
+const retryTimer$ = maker<Named>('kind')
 const stalled$ = maker<Named>('kind')
 const grace$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Place$ = maker<Place>('ring', 'index', 'part')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index', 'part')
 const Directory$ = maker<Directory>('byNode', 'byGroup')
-const Nobodys$ = maker<Whose>('kind')
-const Retry$ = maker<Word>('kind', 'satellites', 'thorough')
-const Tell$ = maker<Tell>('kind', 'word')
-const HasQuorum$ = maker<Word>('kind', 'quorate')
-const Claimed$ = maker<Whose>('kind', 'parent', 'bond')
+const NoParent$ = maker<Ownership>('kind')
+const Retry$ = maker<ParentMessage>('kind', 'satellites', 'thorough')
+const ParentMulticast$ = maker<ParentMulticast>('kind', 'word')
+const ParentQuorum$ = maker<ParentMessage>('kind', 'quorate')
+const Claimed$ = maker<Ownership>('kind', 'parent', 'bond')
 const Orphaned$ = maker<Orphaned>('kind', 'satellite')
 const SatelliteLeft$ = maker<SatelliteLeft>('kind', 'satellite')
-const Regroup$ = maker<Word>('kind')
-const Said$ = maker<News>('kind', 'payload', 'from', 'number', 'born', 'audience')
+const RestartSync$ = maker<ParentMessage>('kind')
+const GroupDelivery$ = maker<LogEvent>('kind', 'payload', 'from', 'number', 'born', 'audience')
 const Entry$ = maker<Entry>('place', 'news')
 const JoinList$ = maker<Payload>('kind', 'processes')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
-const Steers$ = maker<Word>('kind', 'request', 'steering')
+const ParentCommand$ = maker<ParentMessage>('kind', 'request', 'steering')
 const SatellitesSteered$ = maker<SatellitesSteered>('kind', 'request', 'moving', 'refusal')
-const Arrival$ = maker<Arrival>('life', 'own', 'resumes', 'debt')
-const Binds$ = maker<Word>('kind', 'satellite', 'bond', 'arrival')
-const Says$ = maker<Word>('kind', 'satellite', 'life', 'saying')
-const Parts$ = maker<Word>('kind', 'satellite', 'bond')
+const Handshake$ = maker<Handshake>('life', 'own', 'resumes', 'debt')
+const Bind$ = maker<ParentMessage>('kind', 'satellite', 'bond', 'arrival')
+const SatelliteMulticast$ = maker<ParentMessage>('kind', 'satellite', 'life', 'saying')
+const SatelliteShutdown$ = maker<ParentMessage>('kind', 'satellite', 'bond')
 const Release$ = maker<Release>('kind')
-const Overtakes$ = maker<Word>('kind', 'satellite', 'bond', 'reached')
-const Due$ = maker<Whose>('kind', 'parent')
+const EpochRejected$ = maker<ParentMessage>('kind', 'satellite', 'bond', 'reached')
+const AssignedTo$ = maker<Ownership>('kind', 'parent')
 const SatelliteIdTaken$ = maker<SatelliteIdTaken>('kind', 'satellite')
 const SatelliteLost$ = maker<SatelliteLost>('kind', 'satellite')
-const Claim$ = maker<Word>('kind', 'satellites')
-const Unbind$ = maker<Word>('kind', 'satellite', 'bond')
+const Claim$ = maker<ParentMessage>('kind', 'satellites')
+const Unbind$ = maker<ParentMessage>('kind', 'satellite', 'bond')
 const Session$ = maker<Session>('bond', 'life', 'last', 'debt')
 const Hello$ = maker<Hello>('kind', 'bond')
 const ProcJoin$ = maker<Payload>('kind', 'group', 'pid')
-const Held$ = maker<Whose>('kind', 'parent', 'bond')
-const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
+const Held$ = maker<Ownership>('kind', 'parent', 'bond')
+const SatelliteEntry$ = maker<SatelliteEntry>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
 const Adopted$ = maker<Adopted>('kind', 'satellite', 'parent')
 const ProcLeave$ = maker<Payload>('kind', 'group', 'pid', 'reason')
-const Stance$ = maker<Stance>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
-const Brings$ = maker<Word>('kind', 'ring', 'round', 'stance')
-const Knowledge$ = maker<Knowledge>('known', 'prefers', 'drained')
-const Knows$ = maker<Word>('kind', 'ring', 'round', 'part', 'complete')
-const Installed$ = maker<News>('kind', 'ring', 'members', 'directory')
-const Report$ = maker<Report>('quorate', 'at', 'heard', 'keeps', 'known')
-const Standing$ = maker<Word>('kind', 'ring', 'report')
+const SyncReport$ = maker<SyncReport>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
+const SyncSummary$ = maker<ParentMessage>('kind', 'ring', 'round', 'stance')
+const SatelliteTable$ = maker<SatelliteTable>('known', 'prefers', 'drained')
+const TablePart$ = maker<ParentMessage>('kind', 'ring', 'round', 'part', 'complete')
+const Installed$ = maker<LogEvent>('kind', 'ring', 'members', 'directory')
+const LegacyReport$ = maker<LegacyReport>('quorate', 'at', 'heard', 'keeps', 'known')
+const LegacySync$ = maker<ParentMessage>('kind', 'ring', 'report')
 const OlderParent$ = maker<OlderParent>('kind', 'node')
-const Introduced$ = maker<News>('kind', 'satellite', 'ring', 'members', 'processes')
-const Stamp$ = maker<Stamp>('born', 'number')
-const Mark$ = maker<Mark>('kind', 'place')
+const JoinSnapshot$ = maker<LogEvent>('kind', 'satellite', 'ring', 'members', 'processes')
+const MessageId$ = maker<MessageId>('born', 'number')
+const Watermark$ = maker<Watermark>('kind', 'place')
 const Relayed$ = maker<Relayed>('kind', 'place', 'payload', 'from', 'stamp')
-const Down$ = maker<Down>('kind', 'place', 'payload', 'from', 'number')
-const Roster$ = maker<Roster>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
-const Lists$ = maker<Word>('kind', 'prefers')
-const Unlists$ = maker<Word>('kind', 'satellites')
+const Downstream$ = maker<Downstream>('kind', 'place', 'payload', 'from', 'number')
+const GroupSnapshot$ = maker<GroupSnapshot>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
+const AddSatellites$ = maker<ParentMessage>('kind', 'prefers')
+const RemoveSatellites$ = maker<ParentMessage>('kind', 'satellites')
 const Unlinked$ = maker<Unlinked>('kind', 'satellite')
 const Linked$ = maker<Linked>('kind', 'satellite')
-const Room$ = maker<Room>('load', 'capacity')
+const ParentLoads$ = maker<ParentLoads>('load', 'capacity')
 
 export type ParentPhase = 'Waiting' | 'Acting' | 'Idle'
 
@@ -333,9 +333,9 @@ export interface ParentState {
    */
   readonly part: NodeId | null
   /** While `part` is set, the nodes that have delivered the same messages as this one. */
-  readonly alike: SortedSet<NodeId>
+  /** transitionalSet */ readonly alike: SortedSet<NodeId>
   /** True between a transitional configuration and the next ring. */
-  readonly ending: boolean
+  /** inTransitional */ readonly ending: boolean
   /**
    * The message now being delivered is a fragmented one that was begun on an earlier ring. Members that lack its beginning do not
    * deliver it.
@@ -345,7 +345,7 @@ export interface ParentState {
    * An offset added to the ring's sequence number in each `SequenceNumber`. Ring ids restart if the members lose their stored state,
    * but satellites accept only increasing epochs (see `raiseRingOffset`).
    */
-  readonly lead: number
+  /** ringOffset */ readonly lead: number
   /**
    * The local votequorum's verdict. Decisions use `quorum()` instead, which holds if every parent has reported quorum.
    */
@@ -353,26 +353,26 @@ export interface ParentState {
   /** Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began. */
   readonly round: number
   /** The value of `config.parents` in this parent's report, or `None` if it has not reported in this round. */
-  readonly offered: SortedMap<NodeId, number> | null
+  /** reportedParents */ readonly offered: SortedMap<NodeId, number> | null
   /** The parents' reports in this round. */
-  readonly reports: SortedMap<NodeId, Stance>
+  readonly reports: SortedMap<NodeId, SyncReport>
   /** Members that use the earlier protocol between parents. */
-  readonly older: SortedSet<NodeId>
+  /** legacyParents */ readonly older: SortedSet<NodeId>
   /** The latest sequence number at which this parent had the complete state of a quorate ring. */
-  readonly at: Place
+  readonly at: SequenceNumber
   /** The table is still as it was at `at`. The loss of quorum makes this false. */
   readonly intact: boolean
   /**
    * The sequence number of the latest log entry before this round, or `missedAt` if that is later. It is reported as `lastEventAt`.
    */
-  readonly came: Place
+  /** lastEventAt */ readonly came: SequenceNumber
   /**
    * The latest point at which satellites may have missed an event since this parent was last `Acting`. Other parents learn of it
    * through `lastEventAt`.
    */
-  readonly lapsed: Place | null
+  /** missedAt */ readonly lapsed: SequenceNumber | null
   /** Replicated: the owner and state of each satellite. */
-  readonly known: SortedMap<NodeId, Known>
+  readonly known: SortedMap<NodeId, SatelliteEntry>
   /** Replicated: each satellite's preferred parents. */
   readonly prefers: SortedMap<NodeId, List<NodeId>>
   /** Replicated: the parents that an operator has drained. */
@@ -386,14 +386,14 @@ export interface ParentState {
   /** Those of them that are up to date, and receive each new log entry. */
   readonly open: SortedSet<NodeId>
   /** The satellites in `sessions` that sent `OutboxReport`, and so understand `Relayed`. */
-  readonly stamping: SortedSet<NodeId>
+  /** acceptsIds */ readonly stamping: SortedSet<NodeId>
   /**
    * Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
    * does not leave them without a parent.
    */
-  readonly parting: SortedSet<NodeId>
+  /** handingOver */ readonly parting: SortedSet<NodeId>
   /** The log of recent events, oldest first. */
-  readonly news: List<Entry>
+  /** replayBuffer */ readonly news: List<Entry>
   /** The payload bytes in the log. */
   readonly weight: number
   /** The number of entries logged since the last `Watermark`. */
@@ -401,13 +401,13 @@ export interface ParentState {
   /** Their payload bytes. */
   readonly unmarkedWeight: number
   /** The latest sequence number that the log no longer covers. */
-  readonly dropped: Place
+  readonly dropped: SequenceNumber
   /** The process group membership of all members and satellites. */
   readonly directory: Directory
   /** The processes that members list during the synchronisation of the CPG service. */
   readonly listed: SortedMap<NodeId, SortedSet<GroupPid>>
   /** For each satellite, the latest of its messages that was delivered on this node, to suppress duplicates. */
-  readonly delivered: SortedMap<NodeId, Stamp>
+  readonly delivered: SortedMap<NodeId, MessageId>
   /** The ids of local operator commands that await their delivery. */
   readonly requests: SortedSet<number>
   /**
@@ -417,7 +417,7 @@ export interface ParentState {
   /** The parent whose table is being transferred. */
   readonly source: NodeId | null
   /** The parts of that table that have arrived. */
-  readonly incoming: Knowledge
+  readonly incoming: SatelliteTable
   /** For each parent, the number of satellites that are assigned to, claimed by or held by it. */
   readonly load: SortedMap<NodeId, number>
   /** The reported capacities, without those of 0. */
@@ -436,7 +436,7 @@ export interface ParentState {
    */
   readonly sweep: number
   /** The number of absent satellites that have returned since the last retry. */
-  readonly found: number
+  /** returnedCount */ readonly found: number
   readonly armed: SortedSet<Named>
 }
 
@@ -445,7 +445,7 @@ type ParentReading = Reading<ParentConfig, ParentState>
 type ParentWork = Work<ParentConfig, ParentState>
 
 /** The period at which unreachable satellites are retried. */
-const again: Named = again$({ kind: 'again' })
+const retryTimer: Named = retryTimer$({ kind: 'again' })
 
 /**
  * How long connection attempts that neither succeed nor fail may block the queue. Any progress restarts the timer; otherwise a slow
@@ -471,11 +471,11 @@ function fresh({ config, self }: ParentGiven): ParentState {
     quorate: false,
     round: 0,
     offered: null,
-    reports: emptyMap<NodeId, Stance>(),
+    reports: emptyMap<NodeId, SyncReport>(),
     older: emptySet<NodeId>(),
-    at: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
+    at: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
     intact: false,
-    came: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
+    came: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
     lapsed: null,
     known: mapValues(config.satellites, () => newEntry()),
     prefers: config.satellites,
@@ -490,13 +490,13 @@ function fresh({ config, self }: ParentGiven): ParentState {
     weight: 0,
     unmarked: 0,
     unmarkedWeight: 0,
-    dropped: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
+    dropped: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
     directory: Directory$({
       byNode: emptyMap<NodeId, SortedSet<GroupPid>>(),
       byGroup: emptyMap<string, SortedSet<NodeId>>(),
     }),
     listed: emptyMap<NodeId, SortedSet<GroupPid>>(),
-    delivered: emptyMap<NodeId, Stamp>(),
+    delivered: emptyMap<NodeId, MessageId>(),
     requests: emptySet<number>(),
     awaited: emptySet<NodeId>(),
     source: null,
@@ -621,7 +621,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
       .with('Waiting', 'Idle', () => ignoring('satellites are adopted only while acting'))
       .exhaustive())
     .with('again', () => match<ParentPhase, Reaction<ParentWork>>(phase)
-      .with('Acting', () => x => onAgain(x))
+      .with('Acting', () => x => onRetryTimer(x))
       .with('Waiting', 'Idle', () => ignoring('satellites are adopted only while acting'))
       .exhaustive())
     .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
@@ -634,9 +634,9 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
       .with('Waiting', 'Acting', () => ignoring('a state exchange has begun since'))
       .exhaustive())
     .with('Told', () => match<ParentPhase, Reaction<ParentWork>>(phase)
-      .with('Waiting', () => (x, { body }) => onToldInWaiting(x, body as Told))
-      .with('Idle', () => (x, { body }) => onToldInIdle(x, body as Told))
-      .with('Acting', () => (x, { body }) => onToldInActing(x, body as Told))
+      .with('Waiting', () => (x, { body }) => onParentDeliverInWaiting(x, body as ParentDeliver))
+      .with('Idle', () => (x, { body }) => onParentDeliverInIdle(x, body as ParentDeliver))
+      .with('Acting', () => (x, { body }) => onParentDeliverInActing(x, body as ParentDeliver))
       .exhaustive())
     .with('Deliver', () => match<ParentPhase, Reaction<ParentWork>>(phase)
       .with('Waiting', () => (x, { body }) => onDeliverInWaiting(x, body as Deliver))
@@ -655,13 +655,13 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
       .with('Waiting', () => (x, { body }) => onSteerSatellitesInWaiting(x, body as SteerSatellites))
       .with('Idle', () => (x, { body }) => onSteerSatellitesInIdle(x, body as SteerSatellites))
       .exhaustive())
-    .with('Owes', () => (x, { body, from }) => onOwes(x, body as Owes, from))
+    .with('Owes', () => (x, { body, from }) => onOutboxReport(x, body as OutboxReport, from))
     .with('Welcome', () => (x, { body, from }) => onWelcome(x, body as Welcome, from))
-    .with('Up', () => (x, { body, from }) => onUp(x, body as Up, from))
+    .with('Up', () => (x, { body, from }) => onUpstream(x, body as Upstream, from))
     .with('Leaving', () => (x, { from }) => onLeaving(x, from))
-    .with('Taken', () => (x, { body, from }) => onTaken(x, body as Taken, from))
+    .with('Taken', () => (x, { body, from }) => onSessionRefused(x, body as SessionRefused, from))
     .with('Lost', () => (x, { body }) => onLost(x, body as Lost))
-    .with('Ahead', () => (x, { body, from }) => onAhead(x, body as Ahead, from))
+    .with('Ahead', () => (x, { body, from }) => onStaleEpoch(x, body as StaleEpoch, from))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -680,10 +680,10 @@ function onStalled(x: ParentWork): void {
  * every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
  * (spec/satellite/parent/ownership.mu)
  */
-function onAgain(x: ParentWork): void {
+function onRetryTimer(x: ParentWork): void {
   const { config, state } = x
   const absent = new List<NodeId>(
-    pairs(state.known).filter(([s, k]) => same(k.whose, Nobodys$({ kind: 'Nobodys' })) && !has(state.members, s)).map(
+    pairs(state.known).filter(([s, k]) => same(k.whose, NoParent$({ kind: 'Nobodys' })) && !has(state.members, s)).map(
       ([s, k]) => s
     ),
   )
@@ -698,7 +698,7 @@ function onAgain(x: ParentWork): void {
   )
   state.found = x.wrote(168, 0)
   if (!x.asked(169, size(absent) > 0)) return x.refuse(169) // no satellite is absent
-  x.arm(again, 5000)
+  x.arm(retryTimer, 5000)
   // no parent has free capacity
   if (!x.asked(170, size(withFreeCapacity(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(170)
   const ahead = new List<NodeId>(
@@ -724,7 +724,10 @@ function onAgain(x: ParentWork): void {
       ),
     )
   }
-  x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
+  x.emit(ParentMulticast$({
+    kind: 'Tell',
+    word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }),
+  }))
 }
 
 /**
@@ -773,7 +776,7 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   if (!x.asked(186, now !== state.quorate)) return x.refuse(186) // the quorum state is unchanged
   state.quorate = x.wrote(187, now)
   if (x.asked(188, state.offered !== null)) {
-    x.emit(Tell$({ kind: 'Tell', word: HasQuorum$({ kind: 'HasQuorum', quorate: now }) }))
+    x.emit(ParentMulticast$({ kind: 'Tell', word: ParentQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
 
@@ -794,7 +797,7 @@ function onGrace(x: ParentWork): void {
 }
 
 /** Collects the reports and the table of the state exchange. */
-function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): void {
+function onParentDeliverInWaiting(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { state } = x
   if (!x.asked(190, !uneven(x))) return x.refuse(190) // the message belongs to an earlier ring
   state.index = x.wrote(191, int(state.index + 1, '219:14'))
@@ -842,7 +845,7 @@ function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): v
 }
 
 /** Without quorum, only the messages that can restart the state exchange are applied. */
-function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void {
+function onParentDeliverInIdle(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { state } = x
   if (!x.asked(200, !uneven(x))) return x.refuse(200) // the message belongs to an earlier ring
   state.index = x.wrote(201, int(state.index + 1, '249:14'))
@@ -863,7 +866,7 @@ function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void
 }
 
 /** The replicated state machine: every parent applies each message at the same sequence number. */
-function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): void {
+function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { self, state } = x
   if (!x.asked(203, !uneven(x))) return x.refuse(203) // the message belongs to an earlier ring
   state.index = x.wrote(204, int(state.index + 1, '265:14'))
@@ -983,7 +986,7 @@ function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): vo
       break matched
     }
   }
-  if (x.asked(216, state.intact && !same(content, Regroup$({ kind: 'Regroup' })))) {
+  if (x.asked(216, state.intact && !same(content, RestartSync$({ kind: 'Regroup' })))) {
     claimBatch(x)
   }
 }
@@ -1008,7 +1011,14 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
     x,
     Entry$({
       place: here(x),
-      news: Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: audience(x, payload, from2) }),
+      news: GroupDelivery$({
+        kind: 'Said',
+        payload,
+        from: from2,
+        number: 0,
+        born: null,
+        audience: audience(x, payload, from2),
+      }),
     }),
   )
 }
@@ -1027,7 +1037,7 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
   } else {
     logAndForward(
       x,
-      Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: recipients }),
+      GroupDelivery$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: recipients }),
       state.open,
     )
   }
@@ -1090,7 +1100,7 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
   const { config, state } = x
   updateConfigured(x, satellites)
   if (x.asked(235, !same(state.offered, config.parents))) {
-    x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
+    x.emit(ParentMulticast$({ kind: 'Tell', word: RestartSync$({ kind: 'Regroup' }) }))
   }
 }
 
@@ -1098,7 +1108,7 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
 function onSteerSatellitesInActing(x: ParentWork, { request, steering: command }: SteerSatellites): void {
   const { state } = x
   state.requests = x.wrote(236, union(state.requests, setOf<number>([request])))
-  x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering: command }) }))
+  x.emit(ParentMulticast$({ kind: 'Tell', word: ParentCommand$({ kind: 'Steers', request, steering: command }) }))
 }
 
 /** spec/satellite/parent/commands.mu */
@@ -1122,7 +1132,7 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
 }
 
 /** spec/satellite/parent/sessions.mu */
-function onOwes(x: ParentWork, { debt: outbox }: Owes, peer: NodeId): void {
+function onOutboxReport(x: ParentWork, { debt: outbox }: OutboxReport, peer: NodeId): void {
   const { state } = x
   // no handshake with the satellite is in progress
   if (!x.asked(237, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(237)
@@ -1156,13 +1166,16 @@ function onWelcome(
       242,
       put(state.sessions, peer, alter(session, { life: incarnation, last: last2, debt: null })),
     )
-    const handshake = Arrival$({ life: incarnation, own: processes, resumes: last2 !== null, debt: session.debt })
-    x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond: epoch, arrival: handshake }) }))
+    const handshake = Handshake$({ life: incarnation, own: processes, resumes: last2 !== null, debt: session.debt })
+    x.emit(ParentMulticast$({
+      kind: 'Tell',
+      word: Bind$({ kind: 'Binds', satellite: peer, bond: epoch, arrival: handshake }),
+    }))
   } else {}
 }
 
 /** spec/satellite/parent/sessions.mu */
-function onUp(x: ParentWork, { saying: numbered }: Up, peer: NodeId): void {
+function onUpstream(x: ParentWork, { saying: numbered }: Upstream, peer: NodeId): void {
   const { state } = x
   if (!x.asked(243, isRelayed(numbered.payload))) return x.refuse(243) // satellites may not send this payload
   // the satellite has no session, or has not reported its incarnation
@@ -1171,9 +1184,9 @@ function onUp(x: ParentWork, { saying: numbered }: Up, peer: NodeId): void {
   if (session !== null) {
     // the satellite has no session, or has not reported its incarnation
     if (!x.asked(245, session.life > 0)) return x.refuse(245)
-    x.emit(Tell$({
+    x.emit(ParentMulticast$({
       kind: 'Tell',
-      word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying: numbered }),
+      word: SatelliteMulticast$({ kind: 'Says', satellite: peer, life: session.life, saying: numbered }),
     }))
   } else {}
 }
@@ -1183,14 +1196,17 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
   if (session !== null) {
-    x.emit(Tell$({ kind: 'Tell', word: Parts$({ kind: 'Parts', satellite: peer, bond: session.bond }) }))
+    x.emit(ParentMulticast$({
+      kind: 'Tell',
+      word: SatelliteShutdown$({ kind: 'Parts', satellite: peer, bond: session.bond }),
+    }))
   } else {
     release(x, peer)
   }
 }
 
 /** spec/satellite/parent/sessions.mu */
-function onTaken(x: ParentWork, { bond: epoch }: Taken, peer: NodeId): void {
+function onSessionRefused(x: ParentWork, { bond: epoch }: SessionRefused, peer: NodeId): void {
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
@@ -1208,7 +1224,7 @@ function onLost(x: ParentWork, { peer }: Lost): void {
 }
 
 /** spec/satellite/parent/sessions.mu */
-function onAhead(x: ParentWork, { bond: epoch, reached }: Ahead, peer: NodeId): void {
+function onStaleEpoch(x: ParentWork, { bond: epoch, reached }: StaleEpoch, peer: NodeId): void {
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
@@ -1216,11 +1232,14 @@ function onAhead(x: ParentWork, { bond: epoch, reached }: Ahead, peer: NodeId): 
     get(state.sessions, peer) !== null &&
       same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:53:45').bond, epoch),
   )) return x.refuse(247)
-  x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond: epoch, reached }) }))
+  x.emit(ParentMulticast$({
+    kind: 'Tell',
+    word: EpochRejected$({ kind: 'Overtakes', satellite: peer, bond: epoch, reached }),
+  }))
 }
 
 /** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent/ownership.mu) */
-function setOwner(x: ParentWork, satellite: NodeId, now: Whose): void {
+function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
   const { self, state } = x
   const previous = parentOf(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:36:17').whose)
   if (previous !== null) {
@@ -1258,7 +1277,7 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Whose): void {
       alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:38:5'), { whose: now }),
     ),
   )
-  if (x.asked(3, same(now, Due$({ kind: 'Due', parent: self })))) {
+  if (x.asked(3, same(now, AssignedTo$({ kind: 'Due', parent: self })))) {
     state.queue = x.wrote(4, append(state.queue, satellite))
   }
 }
@@ -1275,7 +1294,7 @@ function assign(x: ParentWork, satellite: NodeId): void {
 /** spec/satellite/parent/ownership.mu */
 function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): void {
   const { state } = x
-  setOwner(x, satellite, Nobodys$({ kind: 'Nobodys' }))
+  setOwner(x, satellite, NoParent$({ kind: 'Nobodys' }))
   if (x.asked(5, has(state.members, satellite))) {
     x.emit(SatelliteIdTaken$({ kind: 'SatelliteIdTaken', satellite }))
     return
@@ -1286,7 +1305,7 @@ function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<Node
     preferred,
   )
   if (parent !== null) {
-    setOwner(x, satellite, Due$({ kind: 'Due', parent }))
+    setOwner(x, satellite, AssignedTo$({ kind: 'Due', parent }))
   } else {
     if (x.asked(6, !valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:54:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
@@ -1314,11 +1333,11 @@ function claimBatch(x: ParentWork): void {
   if (x.asked(9, 2 * size(state.pending) <= config.window)) {
     const most = int(config.window - size(state.pending), 'spec/satellite/parent/ownership.mu:66:18')
     const batch = setOf<NodeId>(
-      take(state.queue, most).items.filter(s => same(ownerOf(x, s), Due$({ kind: 'Due', parent: self }))),
+      take(state.queue, most).items.filter(s => same(ownerOf(x, s), AssignedTo$({ kind: 'Due', parent: self }))),
     )
     state.queue = x.wrote(10, drop(state.queue, most))
     state.pending = x.wrote(11, union(state.pending, batch))
-    x.emit(Tell$({ kind: 'Tell', word: Claim$({ kind: 'Claim', satellites: batch }) }))
+    x.emit(ParentMulticast$({ kind: 'Tell', word: Claim$({ kind: 'Claim', satellites: batch }) }))
     x.cancel(stalled)
   }
   if (x.asked(12, size(state.queue) > 0 && !has(state.armed, stalled))) {
@@ -1333,7 +1352,7 @@ function claimBatch(x: ParentWork): void {
 function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
   // the satellite is not assigned to that parent
-  if (!x.asked(13, same(ownerOf(x, satellite), Due$({ kind: 'Due', parent: from2 })))) return
+  if (!x.asked(13, same(ownerOf(x, satellite), AssignedTo$({ kind: 'Due', parent: from2 })))) return
   state.known = x.wrote(
     14,
     put(
@@ -1347,7 +1366,7 @@ function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   if (!x.asked(15, from2 === self)) return // the claim is another parent's
   x.cancel(stalled)
   if (x.asked(16, get(state.configured, satellite) === null)) {
-    x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite, bond: here(x) }) }))
+    x.emit(ParentMulticast$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite, bond: here(x) }) }))
   } else {
     state.parting = x.wrote(17, without(state.parting, setOf<NodeId>([satellite])))
     state.sessions = x.wrote(
@@ -1363,7 +1382,7 @@ function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
  * no later claim, so that number is from a ring that no longer exists. The parents raise `ringOffset` beyond it, and claim again.
  * (spec/satellite/parent/ownership.mu)
  */
-function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: Place): void {
+function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: SequenceNumber): void {
   const { state } = x
   if (x.asked(19, !precedes(reached, here(x)))) {
     state.lead = x.wrote(
@@ -1401,12 +1420,18 @@ function finishClaim(x: ParentWork, satellite: NodeId): void {
  * Applies a delivered `Bind`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has restarted,
  * was regarded as gone, or is ahead of the table. (spec/satellite/parent/ownership.mu)
  */
-function applyBind(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Place, handshake: Arrival): void {
+function applyBind(
+  x: ParentWork,
+  satellite: NodeId,
+  parent: NodeId,
+  epoch: SequenceNumber,
+  handshake: Handshake,
+): void {
   const { self, state } = x
   const prior = valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:120:17')
-  let firstEpoch: Place | null = null as Place | null
+  let firstEpoch: SequenceNumber | null = null as SequenceNumber | null
   let acknowledged: number = handshake.resumes ? uncounted : 0
-  let changes: List<Saying> = List.of<Saying>()
+  let changes: List<NumberedMessage> = List.of<NumberedMessage>()
   const outbox = handshake.debt
   if (outbox !== null) {
     firstEpoch = outbox.born
@@ -1433,7 +1458,7 @@ function applyBind(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Plac
     put(
       state.known,
       satellite,
-      Known$({
+      SatelliteEntry$({
         whose: Held$({ kind: 'Held', parent, bond: epoch }),
         tried: emptySet<NodeId>(),
         life: handshake.life,
@@ -1452,7 +1477,7 @@ function applyBind(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Plac
   }
   if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:156:31'))) {
     if (x.asked(31, state.found === 0)) {
-      x.arm(again, 250)
+      x.arm(retryTimer, 250)
     }
     state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:158:24'))
   }
@@ -1481,7 +1506,7 @@ function unassign(x: ParentWork, satellite: NodeId): void {
     release(x, satellite)
   }
   finishClaim(x, satellite)
-  setOwner(x, satellite, Nobodys$({ kind: 'Nobodys' }))
+  setOwner(x, satellite, NoParent$({ kind: 'Nobodys' }))
   leaveAllGroups(x, satellite)
 }
 
@@ -1493,9 +1518,9 @@ function retryLater(x: ParentWork): void {
   const { self, state } = x
   if (x.asked(
     35,
-    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:182:16') && !has(state.armed, again),
+    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:182:16') && !has(state.armed, retryTimer),
   )) {
-    x.arm(again, 5000)
+    x.arm(retryTimer, 5000)
   }
 }
 
@@ -1508,7 +1533,7 @@ function retrySatellite(x: ParentWork, satellite: NodeId, thorough: boolean): vo
   // the satellite has a parent, or is not listed
   if (!x.asked(
     36,
-    get(state.known, satellite) !== null && same(ownerOf(x, satellite), Nobodys$({ kind: 'Nobodys' })),
+    get(state.known, satellite) !== null && same(ownerOf(x, satellite), NoParent$({ kind: 'Nobodys' })),
   )) return
   const best = nextParent(
     x,
@@ -1535,11 +1560,11 @@ function beginSync(x: ParentWork): void {
   state.came = x.wrote(39, precedes(latest(x), state.lapsed ?? latest(x)) ? state.lapsed ?? state.at : latest(x))
   state.round = x.wrote(40, state.index)
   state.offered = x.wrote(41, null)
-  state.reports = x.wrote(42, emptyMap<NodeId, Stance>())
+  state.reports = x.wrote(42, emptyMap<NodeId, SyncReport>())
   state.awaited = x.wrote(43, emptySet<NodeId>())
   state.source = x.wrote(44, null)
   state.incoming = x.wrote(45, emptyTable)
-  x.cancel(again)
+  x.cancel(retryTimer)
   x.cancel(stalled)
   x.cancel(grace)
   abandonRequests(x)
@@ -1553,7 +1578,7 @@ function sendReport(x: ParentWork): void {
   const { config, self, state } = x
   state.offered = x.wrote(46, config.parents)
   const most = get(config.parents, self) ?? (size(config.parents) === 0 ? unlimited : 0)
-  const summary = Stance$({
+  const summary = SyncReport$({
     quorate: state.quorate,
     at: state.at,
     intact: state.intact,
@@ -1563,9 +1588,9 @@ function sendReport(x: ParentWork): void {
     parents: keysOf(config.parents),
     lead: state.lead,
   })
-  x.emit(Tell$({
+  x.emit(ParentMulticast$({
     kind: 'Tell',
-    word: Brings$({ kind: 'Brings', ring: state.ring, round: state.round, stance: summary }),
+    word: SyncSummary$({ kind: 'Brings', ring: state.ring, round: state.round, stance: summary }),
   }))
 }
 
@@ -1591,21 +1616,21 @@ function compareReports(x: ParentWork): void {
     finishSync(
       x,
       valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:87:18'),
-      Knowledge$({ known: state.known, prefers: state.prefers, drained: state.drained }),
+      SatelliteTable$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
     state.source = x.wrote(49, best)
     if (!x.asked(50, best === self)) return // another parent has the latest state
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
-      const some = Knowledge$({
+      const some = SatelliteTable$({
         known: keepKeys(state.known, itemAt(parts, i, 'spec/satellite/parent/sync.mu:93:50')),
         prefers: keepKeys(state.prefers, itemAt(parts, i, 'spec/satellite/parent/sync.mu:93:79')),
         drained: state.drained,
       })
-      x.emit(Tell$({
+      x.emit(ParentMulticast$({
         kind: 'Tell',
-        word: Knows$({
+        word: TablePart$({
           kind: 'Knows',
           ring: state.ring,
           round: state.round,
@@ -1621,7 +1646,7 @@ function compareReports(x: ParentWork): void {
  * Ends the state exchange: adopts the table `all` of the parent that reported `best`, and enters `Acting` or `Idle`.
  * (spec/satellite/parent/sync.mu)
  */
-function finishSync(x: ParentWork, best: Stance, all: Knowledge): void {
+function finishSync(x: ParentWork, best: SyncReport, all: SatelliteTable): void {
   const { state } = x
   if (x.asked(51, state.index < 0)) {
     state.index = x.wrote(52, 0)
@@ -1690,7 +1715,7 @@ function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
  * Enters `Acting`: brings the remaining sessions up to date, and assigns the satellites that have no parent. `before` is the table
  * with the claims that the state exchange interrupted. (spec/satellite/parent/sync.mu)
  */
-function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
+function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>): void {
   const { self, state } = x
   x.become(67, 'Acting')
   const since = drop(state.news, countUpTo(state.news, state.at))
@@ -1745,7 +1770,7 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
         ),
       )
       if (x.asked(76, parent === self && !has(state.open, s4))) {
-        x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond: epoch }) }))
+        x.emit(ParentMulticast$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond: epoch }) }))
       }
     } else {}
   }
@@ -1772,7 +1797,7 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     }
   }
   for (const [s6, k3] of pairs(state.known)) {
-    if (x.asked(78, same(k3.whose, Nobodys$({ kind: 'Nobodys' })))) {
+    if (x.asked(78, same(k3.whose, NoParent$({ kind: 'Nobodys' })))) {
       if (x.asked(79, size(k3.tried) === 0)) {
         assign(x, s6)
       } else {
@@ -1802,7 +1827,7 @@ function enterIdle(x: ParentWork): void {
   for (const s of union(keysOf(state.sessions), state.parting).items) {
     release(x, s)
   }
-  state.known = x.wrote(84, mapValues(state.known, k => alter(k, { whose: Nobodys$({ kind: 'Nobodys' }) })))
+  state.known = x.wrote(84, mapValues(state.known, k => alter(k, { whose: NoParent$({ kind: 'Nobodys' }) })))
   abandonRequests(x)
   x.arm(grace, 10000)
 }
@@ -1842,23 +1867,23 @@ function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<Gro
  * Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
  * that the old parent releases its satellites and claims none. (spec/satellite/parent/legacy.mu)
  */
-function answerLegacyReport(x: ParentWork, theirs: Ring, report: Report, from2: NodeId): void {
+function answerLegacyReport(x: ParentWork, theirs: Ring, report: LegacyReport, from2: NodeId): void {
   const { state } = x
   // the report belongs to an earlier ring, or is another parent's answer
   if (!x.asked(87, same(theirs, state.ring) && report.at.index >= 0)) return
   if (x.asked(88, size(state.older) === 0)) {
     const never2 = alter(report.at, { ring: alter(report.at.ring, { seq: -1 }), index: -1 })
-    x.emit(Tell$({
+    x.emit(ParentMulticast$({
       kind: 'Tell',
-      word: Standing$({
+      word: LegacySync$({
         kind: 'Standing',
         ring: state.ring,
-        report: Report$({
+        report: LegacyReport$({
           quorate: false,
           at: never2,
           heard: never2,
           keeps: emptySet<NodeId>(),
-          known: emptyMap<NodeId, Reported>(),
+          known: emptyMap<NodeId, LegacyEntry>(),
         }),
       }),
     }))
@@ -1871,7 +1896,7 @@ function answerLegacyReport(x: ParentWork, theirs: Ring, report: Report, from2: 
  * Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
  * (spec/satellite/parent/replay-buffer.mu)
  */
-function applySatelliteMessage(x: ParentWork, satellite: NodeId, incarnation: number, numbered: Saying): void {
+function applySatelliteMessage(x: ParentWork, satellite: NodeId, incarnation: number, numbered: NumberedMessage): void {
   const { state } = x
   const k = get(state.known, satellite) ?? newEntry()
   if (!x.asked(90, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
@@ -1903,7 +1928,7 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
   if (x.asked(93, isJoinOrLeave(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
     logAndForward(
       x,
-      Introduced$({
+      JoinSnapshot$({
         kind: 'Introduced',
         satellite,
         ring: state.ring,
@@ -1927,7 +1952,7 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
     : null
   logAndForward(
     x,
-    Said$({
+    GroupDelivery$({
       kind: 'Said',
       payload,
       from: satellite,
@@ -1938,7 +1963,7 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
     state.open,
   )
   if (senderEpoch !== null) {
-    const messageId = Stamp$({ born: senderEpoch, number: number2 })
+    const messageId = MessageId$({ born: senderEpoch, number: number2 })
     // the message was delivered here on another ring
     if (!x.asked(96, !isDuplicate(get(state.delivered, satellite), messageId, payload))) return
     state.delivered = x.wrote(97, put(state.delivered, satellite, laterId(get(state.delivered, satellite), messageId)))
@@ -1996,7 +2021,7 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
  * Logs an event under a new sequence number, and forwards it to those of the `satellites` that it concerns.
  * (spec/satellite/parent/replay-buffer.mu)
  */
-function logAndForward(x: ParentWork, event: News, satellites: SortedSet<NodeId>): void {
+function logAndForward(x: ParentWork, event: LogEvent, satellites: SortedSet<NodeId>): void {
   const { config, state } = x
   state.index = x.wrote(105, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:156:14'))
   state.at = x.wrote(106, here(x))
@@ -2009,7 +2034,7 @@ function logAndForward(x: ParentWork, event: News, satellites: SortedSet<NodeId>
     state.unmarked >= config.mark ||
       int(4 * state.unmarkedWeight, 'spec/satellite/parent/replay-buffer.mu:161:37') >= config.weight,
   )) return
-  x.send(Mark$({ kind: 'Mark', place: state.at }), satellites)
+  x.send(Watermark$({ kind: 'Mark', place: state.at }), satellites)
   state.unmarked = x.wrote(108, 0)
   state.unmarkedWeight = x.wrote(109, 0)
 }
@@ -2098,7 +2123,7 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
               place: entry.place,
               payload,
               from: from2,
-              stamp: Stamp$({ born: senderEpoch, number: number2 }),
+              stamp: MessageId$({ born: senderEpoch, number: number2 }),
             }),
             intersect(recipients, state.stamping),
           )
@@ -2111,13 +2136,13 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
       }
     }
     if (x.asked(125, size(recipients) !== 0)) {
-      x.send(Down$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), recipients)
+      x.send(Downstream$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), recipients)
     }
   } else if (it.kind === 'Installed') {
     const { ring: theirs, members: all2, directory: listing } = it
     for (const [groups, sameGroups] of pairs(byGroups(listing, satellites))) {
       x.send(
-        Roster$({
+        GroupSnapshot$({
           kind: 'Roster',
           place: entry.place,
           ring: theirs,
@@ -2133,7 +2158,15 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
     const { satellite, ring: theirs2, members: all3, processes } = it
     if (x.asked(126, has(satellites, satellite))) {
       x.send(
-        Roster$({ kind: 'Roster', place: entry.place, ring: theirs2, members: all3, processes, told: 0, gap: false }),
+        GroupSnapshot$({
+          kind: 'Roster',
+          place: entry.place,
+          ring: theirs2,
+          members: all3,
+          processes,
+          told: 0,
+          gap: false,
+        }),
         satellite,
       )
     }
@@ -2162,14 +2195,17 @@ function announceConfiguration(x: ParentWork): void {
   )
   for (const some of inParts(added).items) {
     if (x.asked(130, size(some) !== 0)) {
-      x.emit(Tell$({ kind: 'Tell', word: Lists$({ kind: 'Lists', prefers: keepKeys(state.configured, some) }) }))
+      x.emit(ParentMulticast$({
+        kind: 'Tell',
+        word: AddSatellites$({ kind: 'Lists', prefers: keepKeys(state.configured, some) }),
+      }))
     }
   }
   if (x.asked(131, size(state.unlisted) !== 0)) {
-    x.emit(Tell$({ kind: 'Tell', word: Unlists$({ kind: 'Unlists', satellites: state.unlisted }) }))
+    x.emit(ParentMulticast$({ kind: 'Tell', word: RemoveSatellites$({ kind: 'Unlists', satellites: state.unlisted }) }))
   }
   if (x.asked(132, !same(state.offered, config.parents))) {
-    x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
+    x.emit(ParentMulticast$({ kind: 'Tell', word: RestartSync$({ kind: 'Regroup' }) }))
   }
 }
 
@@ -2224,7 +2260,7 @@ function abandonRequests(x: ParentWork): void {
  * Applies an operator's command on every parent. The parent that received the command answers it.
  * (spec/satellite/parent/commands.mu)
  */
-function applyCommand(x: ParentWork, request: number, command: Steering, from2: NodeId): void {
+function applyCommand(x: ParentWork, request: number, command: SatelliteCommand, from2: NodeId): void {
   const { self, state } = x
   const was = state.known
   let refusal: string | null = refusalOf(command, state.known, room(x), state.drained, keysOf(state.reports))
@@ -2316,7 +2352,7 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
     close(x, satellite)
     state.parting = x.wrote(155, union(state.parting, setOf<NodeId>([satellite])))
   }
-  setOwner(x, satellite, Due$({ kind: 'Due', parent }))
+  setOwner(x, satellite, AssignedTo$({ kind: 'Due', parent }))
 }
 
 /**
@@ -2330,7 +2366,7 @@ function reportSessionLost(x: ParentWork, satellite: NodeId): void {
   const session = get(state.sessions, satellite)
   if (session !== null) {
     close(x, satellite)
-    x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite, bond: session.bond }) }))
+    x.emit(ParentMulticast$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite, bond: session.bond }) }))
   } else {}
 }
 
@@ -2398,7 +2434,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
     groupsOf(valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:102:53').own),
   )
   x.send(
-    Roster$({
+    GroupSnapshot$({
       kind: 'Roster',
       place: latest(x),
       ring: state.ring,
@@ -2412,9 +2448,9 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
 }
 
 /** The current sequence number. */
-function here(x: ParentReading): Place {
+function here(x: ParentReading): SequenceNumber {
   const { state } = x
-  return Place$({ ring: leading(x), index: state.index, part: state.part })
+  return SequenceNumber$({ ring: leading(x), index: state.index, part: state.part })
 }
 
 /**
@@ -2433,18 +2469,18 @@ function uneven({ state }: ParentReading): boolean {
 }
 
 /** The sequence number of the newest log entry. */
-function latest({ state }: ParentReading): Place {
+function latest({ state }: ParentReading): SequenceNumber {
   return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '206:73').place
 }
 
 /** The owner of a satellite. A satellite that is not in the table has none. */
-function ownerOf({ state }: ParentReading, satellite: NodeId): Whose {
+function ownerOf({ state }: ParentReading, satellite: NodeId): Ownership {
   return (get(state.known, satellite) ?? newEntry()).whose
 }
 
 /** The load and capacity of each parent. */
-function room({ state }: ParentReading): Room {
-  return Room$({ load: state.load, capacity: state.capacity })
+function room({ state }: ParentReading): ParentLoads {
+  return ParentLoads$({ load: state.load, capacity: state.capacity })
 }
 
 /** The parents that accept satellites. (spec/satellite/parent/ownership.mu) */
@@ -2474,9 +2510,11 @@ function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<
  * Whether the parent has claimed or holds the satellite under this epoch.
  * (spec/satellite/parent/ownership.mu)
  */
-function isOwner(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Place): boolean {
+function isOwner(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: SequenceNumber): boolean {
   return has(
-    setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond: epoch }), Held$({ kind: 'Held', parent, bond: epoch })]),
+    setOf<Ownership>(
+      [Claimed$({ kind: 'Claimed', parent, bond: epoch }), Held$({ kind: 'Held', parent, bond: epoch })],
+    ),
     ownerOf(x, satellite),
   )
 }
@@ -2486,7 +2524,7 @@ function isOwner(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Pla
  * has then seen that parent leave, so only a gap tells them that its messages are missing.
  * (spec/satellite/parent/sync.mu)
  */
-function hasUnseenEvents(other: Stance, best: Stance): boolean {
+function hasUnseenEvents(other: SyncReport, best: SyncReport): boolean {
   return same(other.at.ring, best.at.ring) && other.heard.ring.seq > other.at.ring.seq && !same(other.heard, best.heard)
 }
 
@@ -2494,7 +2532,7 @@ function hasUnseenEvents(other: Stance, best: Stance): boolean {
  * A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
  * (spec/satellite/parent/sync.mu)
  */
-function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
+function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Ownership): Ownership {
   if (was.kind === 'Held') {
     const { parent } = was
     if (has(keysOf(state.reports), parent) &&
@@ -2503,7 +2541,7 @@ function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Whose)
     }
   }
   {
-    return Nobodys$({ kind: 'Nobodys' })
+    return NoParent$({ kind: 'Nobodys' })
   }
 }
 
@@ -2813,24 +2851,25 @@ const rules: Rules<ParentConfig, ParentState> = {
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'index', shape: { kind: 'int' }, durable: false },
     { name: 'part', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
-    { name: 'alike', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'ending', shape: { kind: 'bool' }, durable: false },
+    { name: 'alike', source: 'transitionalSet', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'ending', source: 'inTransitional', shape: { kind: 'bool' }, durable: false },
     { name: 'straggling', shape: { kind: 'bool' }, durable: false },
-    { name: 'lead', shape: { kind: 'int' }, durable: false },
+    { name: 'lead', source: 'ringOffset', shape: { kind: 'int' }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'round', shape: { kind: 'int' }, durable: false },
     {
       name: 'offered',
+      source: 'reportedParents',
       shape: { kind: 'option', of: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
       durable: false,
     },
-    { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: StanceShape }, durable: false },
-    { name: 'older', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'at', shape: PlaceShape, durable: false },
+    { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: SyncReportShape }, durable: false },
+    { name: 'older', source: 'legacyParents', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'at', shape: SequenceNumberShape, durable: false },
     { name: 'intact', shape: { kind: 'bool' }, durable: false },
-    { name: 'came', shape: PlaceShape, durable: false },
-    { name: 'lapsed', shape: { kind: 'option', of: PlaceShape }, durable: false },
-    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: KnownShape }, durable: false },
+    { name: 'came', source: 'lastEventAt', shape: SequenceNumberShape, durable: false },
+    { name: 'lapsed', source: 'missedAt', shape: { kind: 'option', of: SequenceNumberShape }, durable: false },
+    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: SatelliteEntryShape }, durable: false },
     {
       name: 'prefers',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'node' } } },
@@ -2845,24 +2884,24 @@ const rules: Rules<ParentConfig, ParentState> = {
     { name: 'unlisted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'sessions', shape: { kind: 'map', key: { kind: 'node' }, of: SessionShape }, durable: false },
     { name: 'open', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'stamping', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'parting', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'news', shape: { kind: 'list', of: EntryShape }, durable: false },
+    { name: 'stamping', source: 'acceptsIds', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'parting', source: 'handingOver', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'news', source: 'replayBuffer', shape: { kind: 'list', of: EntryShape }, durable: false },
     { name: 'weight', shape: { kind: 'int' }, durable: false },
     { name: 'unmarked', shape: { kind: 'int' }, durable: false },
     { name: 'unmarkedWeight', shape: { kind: 'int' }, durable: false },
-    { name: 'dropped', shape: PlaceShape, durable: false },
+    { name: 'dropped', shape: SequenceNumberShape, durable: false },
     { name: 'directory', shape: DirectoryShape, durable: false },
     {
       name: 'listed',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: GroupPidShape } },
       durable: false,
     },
-    { name: 'delivered', shape: { kind: 'map', key: { kind: 'node' }, of: StampShape }, durable: false },
+    { name: 'delivered', shape: { kind: 'map', key: { kind: 'node' }, of: MessageIdShape }, durable: false },
     { name: 'requests', shape: { kind: 'set', of: { kind: 'int' } }, durable: false },
     { name: 'awaited', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Waiting'] },
     { name: 'source', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Waiting'] },
-    { name: 'incoming', shape: KnowledgeShape, durable: false, phases: ['Waiting'] },
+    { name: 'incoming', shape: SatelliteTableShape, durable: false, phases: ['Waiting'] },
     {
       name: 'load',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } },
@@ -2879,7 +2918,7 @@ const rules: Rules<ParentConfig, ParentState> = {
     { name: 'pending', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
     { name: 'cursor', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
     { name: 'sweep', shape: { kind: 'int' }, durable: false, phases: ['Acting'] },
-    { name: 'found', shape: { kind: 'int' }, durable: false, phases: ['Acting'] },
+    { name: 'found', source: 'returnedCount', shape: { kind: 'int' }, durable: false, phases: ['Acting'] },
   ],
   fresh,
   react,
@@ -2892,7 +2931,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
     | Regular
     | SyncDone
     | QuorumChanged
-    | Told
+    | ParentDeliver
     | Deliver
     | Turn
     | Activate
@@ -2901,7 +2940,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
     | Lost,
   emits: SatelliteIdTaken
     | SatelliteLost
-    | Tell
+    | ParentMulticast
     | Adopted
     | Deliver
     | OlderParent
@@ -2910,7 +2949,18 @@ export const Parent: Machine<ParentConfig, ParentState, {
     | Linked
     | Orphaned
     | SatelliteLeft,
-  messages: Owes | Welcome | Up | Leaving | Taken | Ahead | Hello | Mark | Relayed | Down | Roster | Release,
+  messages: OutboxReport
+    | Welcome
+    | Upstream
+    | Leaving
+    | SessionRefused
+    | StaleEpoch
+    | Hello
+    | Watermark
+    | Relayed
+    | Downstream
+    | GroupSnapshot
+    | Release,
 }> = {
   kind: 'machine',
   name: 'Parent',
@@ -2920,18 +2970,18 @@ export const Parent: Machine<ParentConfig, ParentState, {
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,
   timers: [
-    { kind: 'record', name: 'again', tag: true, fields: [] },
+    { kind: 'record', name: 'again', source: 'retryTimer', tag: true, fields: [] },
     { kind: 'record', name: 'stalled', tag: true, fields: [] },
     { kind: 'record', name: 'grace', tag: true, fields: [] },
   ],
-  receives: [OwesShape, WelcomeShape, UpShape, LeavingShape, TakenShape, AheadShape],
+  receives: [OutboxReportShape, WelcomeShape, UpstreamShape, LeavingShape, SessionRefusedShape, StaleEpochShape],
   hears: [
     TransitionalShape,
     StragglingShape,
     RegularShape,
     SyncDoneShape,
     QuorumChangedShape,
-    ToldShape,
+    ParentDeliverShape,
     DeliverShape,
     TurnShape,
     ActivateShape,
@@ -2939,11 +2989,11 @@ export const Parent: Machine<ParentConfig, ParentState, {
     SteerSatellitesShape,
     LostShape,
   ],
-  sends: [HelloShape, MarkShape, RelayedShape, DownShape, RosterShape, ReleaseShape],
+  sends: [HelloShape, WatermarkShape, RelayedShape, DownstreamShape, GroupSnapshotShape, ReleaseShape],
   emits: [
     SatelliteIdTakenShape,
     SatelliteLostShape,
-    TellShape,
+    ParentMulticastShape,
     AdoptedShape,
     DeliverShape,
     OlderParentShape,

@@ -12,11 +12,15 @@ const file = 'spec/satellite/placement.mu'
 const { div, int, valueAt } = partialOps(file)
 
 /** For each parent, the number of satellites assigned to it, and its limit. */
-export type Room = Rec & { readonly load: SortedMap<NodeId, number>; readonly capacity: SortedMap<NodeId, number> }
+export type ParentLoads = Rec & {
+  readonly load: SortedMap<NodeId, number>
+  readonly capacity: SortedMap<NodeId, number>
+}
 
-export const RoomShape: RecordShape = {
+export const ParentLoadsShape: RecordShape = {
   kind: 'record',
   name: 'Room',
+  source: 'ParentLoads',
   tag: false,
   fields: [
     { name: 'load', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
@@ -28,7 +32,7 @@ export const RoomShape: RecordShape = {
 export const unlimited: number = 1000000
 
 /** A parent's utilisation with `more` further satellites, in millionths of its capacity. */
-export function utilisation(loads: Room, parent: NodeId, more: number): number {
+export function utilisation(loads: ParentLoads, parent: NodeId, more: number): number {
   return div(
     int(int(valueAt(loads.load, parent, '11:4') + more, '11:4') * unlimited, '11:3'),
     valueAt(loads.capacity, parent, '11:47'),
@@ -37,14 +41,14 @@ export function utilisation(loads: Room, parent: NodeId, more: number): number {
 }
 
 /** The parents that have free capacity. */
-export function withFreeCapacity(loads: Room, among2: SortedSet<NodeId>): SortedSet<NodeId> {
+export function withFreeCapacity(loads: ParentLoads, among2: SortedSet<NodeId>): SortedSet<NodeId> {
   return only(among2, p => valueAt(loads.load, p, '15:28') < valueAt(loads.capacity, p, '15:44'))
 }
 
 /**
  * Among the parents with free capacity: the most preferred, or else the least utilised, with ties going to the lowest id.
  */
-export function chooseParent(loads: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
+export function chooseParent(loads: ParentLoads, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
   const free = withFreeCapacity(loads, among2)
   return first(
     concat(
@@ -59,7 +63,7 @@ export function chooseParent(loads: Room, among2: SortedSet<NodeId>, prefers: Li
  * more preferred parent is available. If `holder` is not a preferred parent, it also moves to one that would still be less utilised.
  */
 export function betterParent(
-  loads: Room,
+  loads: ParentLoads,
   among2: SortedSet<NodeId>,
   prefers: List<NodeId>,
   holder: NodeId,
@@ -88,3 +92,7 @@ export function betterParent(
     return null
   }
 }
+
+// The serialised names, for programs that import them.
+export type Room = ParentLoads
+export const RoomShape = ParentLoadsShape

@@ -84,28 +84,32 @@ const { int, itemAt } = partialOps(file)
  * membership change, different partitions may deliver different messages under the same index. `part` then tells them apart: it is the
  * lowest id among the nodes that delivered the same messages.
  */
-export type Place = Rec & { readonly ring: Ring; readonly index: number; readonly part: NodeId | null }
+export type SequenceNumber = Rec & { readonly ring: Ring; readonly index: number; readonly part: NodeId | null }
 
 /** A message from a satellite's processes. `number` counts from 1 in each incarnation of the satellite. */
-export type Saying = Rec & { readonly number: number; readonly payload: Payload }
+export type NumberedMessage = Rec & { readonly number: number; readonly payload: Payload }
 
 /**
  * The state of a satellite's outgoing messages. `firstEpoch` is the first epoch of this incarnation, which identifies it even if the
  * stored counter `incarnation` was lost. All messages up to number `acknowledged` have been delivered back. `changes` lists the joins
  * and leaves among the rest.
  */
-export type Debt = Rec & { readonly born: Place; readonly settled: number; readonly changes: List<Saying> }
+export type OutboxState = Rec & {
+  /** firstEpoch */ readonly born: SequenceNumber
+  /** acknowledged */ readonly settled: number
+  readonly changes: List<NumberedMessage>
+}
 
 /**
  * The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
  * restarted since. Receivers recognise the duplicate by this id.
  */
-export type Stamp = Rec & { readonly born: Place; readonly number: number }
+export type MessageId = Rec & { /** firstEpoch */ readonly born: SequenceNumber; readonly number: number }
 
 /**
  * From a parent: it has claimed the satellite. `epoch` is the sequence number of the claim, and identifies the session.
  */
-export type Hello = Rec & { readonly kind: 'Hello'; readonly bond: Place }
+export type Hello = Rec & { readonly kind: 'Hello'; /** epoch */ readonly bond: SequenceNumber }
 
 /**
  * To the parent: the satellite accepts the epoch. `incarnation` is its incarnation number, `last` is the sequence number up to which it
@@ -113,21 +117,21 @@ export type Hello = Rec & { readonly kind: 'Hello'; readonly bond: Place }
  */
 export type Welcome = Rec & {
   readonly kind: 'Welcome'
-  readonly bond: Place
-  readonly life: number
-  readonly last: Place | null
-  readonly own: SortedSet<GroupPid>
+  /** epoch */ readonly bond: SequenceNumber
+  /** incarnation */ readonly life: number
+  readonly last: SequenceNumber | null
+  /** processes */ readonly own: SortedSet<GroupPid>
 }
 
 /** To a parent: its epoch is refused or superseded. */
-export type Taken = Rec & { readonly kind: 'Taken'; readonly bond: Place }
+export type SessionRefused = Rec & { readonly kind: 'Taken'; /** epoch */ readonly bond: SequenceNumber }
 
 /**
  * From the parent: a delivered message. `number` is the `NumberedMessage`'s number if a satellite sent it, and otherwise 0.
  */
-export type Down = Rec & {
+export type Downstream = Rec & {
   readonly kind: 'Down'
-  readonly place: Place
+  /** sequence */ readonly place: SequenceNumber
   readonly payload: Payload
   readonly from: NodeId
   readonly number: number
@@ -137,29 +141,29 @@ export type Down = Rec & {
  * From the parent: a snapshot of the ring and of the satellite's groups at `sequence`. The satellite's own messages up to number
  * `deliveredUpTo` have been delivered. `gap`: the satellite has missed events before `sequence`.
  */
-export type Roster = Rec & {
+export type GroupSnapshot = Rec & {
   readonly kind: 'Roster'
-  readonly place: Place
+  /** sequence */ readonly place: SequenceNumber
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
   readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
-  readonly told: number
+  /** deliveredUpTo */ readonly told: number
   readonly gap: boolean
 }
 
 /** From the parent: there are no further events for the satellite up to `sequence`. */
-export type Mark = Rec & { readonly kind: 'Mark'; readonly place: Place }
+export type Watermark = Rec & { readonly kind: 'Mark'; /** sequence */ readonly place: SequenceNumber }
 
 /** From the parent: the session is over, for example because quorum is lost or another parent has the satellite. */
 export type Release = Rec & { readonly kind: 'Release' }
 
 /** To the parent: a message to multicast. */
-export type Up = Rec & { readonly kind: 'Up'; readonly saying: Saying }
+export type Upstream = Rec & { readonly kind: 'Up'; /** numbered */ readonly saying: NumberedMessage }
 
 /**
  * To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier versions do not send it.
  */
-export type Owes = Rec & { readonly kind: 'Owes'; readonly debt: Debt }
+export type OutboxReport = Rec & { readonly kind: 'Owes'; /** outbox */ readonly debt: OutboxState }
 
 /** To the parent: the satellite is shutting down. */
 export type Leaving = Rec & { readonly kind: 'Leaving' }
@@ -169,22 +173,30 @@ export type Leaving = Rec & { readonly kind: 'Leaving' }
  */
 export type Relayed = Rec & {
   readonly kind: 'Relayed'
-  readonly place: Place
+  /** sequence */ readonly place: SequenceNumber
   readonly payload: Payload
   readonly from: NodeId
-  readonly stamp: Stamp
+  /** messageId */ readonly stamp: MessageId
 }
 
 /**
  * To a parent, before `SessionRefused`, if the satellite has no other parent: it would accept an epoch later than `reached`.
  */
-export type Ahead = Rec & { readonly kind: 'Ahead'; readonly bond: Place; readonly reached: Place }
+export type StaleEpoch = Rec & {
+  readonly kind: 'Ahead'
+  /** epoch */ readonly bond: SequenceNumber
+  readonly reached: SequenceNumber
+}
 
 /** At either end: the connection to `peer` broke, or could not be established. */
 export type Lost = Rec & { readonly kind: 'Lost'; readonly peer: NodeId }
 
 /** The satellite has accepted a parent. */
-export type Attached = Rec & { readonly kind: 'Attached'; readonly parent: NodeId; readonly bond: Place }
+export type Attached = Rec & {
+  readonly kind: 'Attached'
+  readonly parent: NodeId
+  /** epoch */ readonly bond: SequenceNumber
+}
 
 /** The satellite has no parent. Its view may be outdated, and it belongs to no quorate partition. */
 export type Detached = Rec & { readonly kind: 'Detached' }
@@ -196,10 +208,10 @@ export type Detached = Rec & { readonly kind: 'Detached' }
 export type QuorumForwarded = Rec & { readonly kind: 'QuorumForwarded'; readonly verdict: RingQuorum }
 
 /** The satellite has received all its events up to this sequence number. */
-export type Reached = Rec & { readonly kind: 'Reached'; readonly place: Place }
+export type Reached = Rec & { readonly kind: 'Reached'; /** sequence */ readonly place: SequenceNumber }
 
 /** The events between the last delivery and this sequence number are permanently lost to this satellite. */
-export type Missed = Rec & { readonly kind: 'Missed'; readonly place: Place }
+export type Missed = Rec & { readonly kind: 'Missed'; /** sequence */ readonly place: SequenceNumber }
 
 /** From the runtime: the daemon is about to stop. */
 export type LeaveParent = Rec & { readonly kind: 'LeaveParent' }
@@ -244,7 +256,7 @@ export type SatellitesReloaded = Rec & {
 /**
  * An operator's command: move one satellite, move all satellites off a parent and assign it no more, undo that, or even out the load.
  */
-export type Steering =
+export type SatelliteCommand =
   | Rec & { readonly kind: 'MoveSatellite'; readonly satellite: NodeId; readonly parent: NodeId }
   | Rec & { readonly kind: 'DrainParent'; readonly parent: NodeId }
   | Rec & { readonly kind: 'UndrainParent'; readonly parent: NodeId }
@@ -254,7 +266,7 @@ export type Steering =
 export type SteerSatellites = Rec & {
   readonly kind: 'SteerSatellites'
   readonly request: number
-  readonly steering: Steering
+  /** command */ readonly steering: SatelliteCommand
 }
 
 /**
@@ -267,9 +279,10 @@ export type SatellitesSteered = Rec & {
   readonly refusal: string | null
 }
 
-export const PlaceShape: RecordShape = {
+export const SequenceNumberShape: RecordShape = {
   kind: 'record',
   name: 'Place',
+  source: 'SequenceNumber',
   tag: false,
   fields: [
     { name: 'ring', shape: RingShape },
@@ -278,36 +291,42 @@ export const PlaceShape: RecordShape = {
   ],
 }
 
-export const SayingShape: RecordShape = {
+export const NumberedMessageShape: RecordShape = {
   kind: 'record',
   name: 'Saying',
+  source: 'NumberedMessage',
   tag: false,
   fields: [{ name: 'number', shape: { kind: 'int' } }, { name: 'payload', shape: PayloadShape }],
 }
 
-export const DebtShape: RecordShape = {
+export const OutboxStateShape: RecordShape = {
   kind: 'record',
   name: 'Debt',
+  source: 'OutboxState',
   tag: false,
   fields: [
-    { name: 'born', shape: PlaceShape },
-    { name: 'settled', shape: { kind: 'int' } },
-    { name: 'changes', shape: { kind: 'list', of: SayingShape } },
+    { name: 'born', source: 'firstEpoch', shape: SequenceNumberShape },
+    { name: 'settled', source: 'acknowledged', shape: { kind: 'int' } },
+    { name: 'changes', shape: { kind: 'list', of: NumberedMessageShape } },
   ],
 }
 
-export const StampShape: RecordShape = {
+export const MessageIdShape: RecordShape = {
   kind: 'record',
   name: 'Stamp',
+  source: 'MessageId',
   tag: false,
-  fields: [{ name: 'born', shape: PlaceShape }, { name: 'number', shape: { kind: 'int' } }],
+  fields: [
+    { name: 'born', source: 'firstEpoch', shape: SequenceNumberShape },
+    { name: 'number', shape: { kind: 'int' } },
+  ],
 }
 
 export const HelloShape: RecordShape = {
   kind: 'record',
   name: 'Hello',
   tag: true,
-  fields: [{ name: 'bond', shape: PlaceShape }],
+  fields: [{ name: 'bond', source: 'epoch', shape: SequenceNumberShape }],
 }
 
 export const WelcomeShape: RecordShape = {
@@ -315,67 +334,73 @@ export const WelcomeShape: RecordShape = {
   name: 'Welcome',
   tag: true,
   fields: [
-    { name: 'bond', shape: PlaceShape },
-    { name: 'life', shape: { kind: 'int' } },
-    { name: 'last', shape: { kind: 'option', of: PlaceShape } },
-    { name: 'own', shape: { kind: 'set', of: GroupPidShape } },
+    { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+    { name: 'life', source: 'incarnation', shape: { kind: 'int' } },
+    { name: 'last', shape: { kind: 'option', of: SequenceNumberShape } },
+    { name: 'own', source: 'processes', shape: { kind: 'set', of: GroupPidShape } },
   ],
 }
 
-export const TakenShape: RecordShape = {
+export const SessionRefusedShape: RecordShape = {
   kind: 'record',
   name: 'Taken',
+  source: 'SessionRefused',
   tag: true,
-  fields: [{ name: 'bond', shape: PlaceShape }],
+  fields: [{ name: 'bond', source: 'epoch', shape: SequenceNumberShape }],
 }
 
-export const DownShape: RecordShape = {
+export const DownstreamShape: RecordShape = {
   kind: 'record',
   name: 'Down',
+  source: 'Downstream',
   tag: true,
   fields: [
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', source: 'sequence', shape: SequenceNumberShape },
     { name: 'payload', shape: PayloadShape },
     { name: 'from', shape: { kind: 'node' } },
     { name: 'number', shape: { kind: 'int' } },
   ],
 }
 
-export const RosterShape: RecordShape = {
+export const GroupSnapshotShape: RecordShape = {
   kind: 'record',
   name: 'Roster',
+  source: 'GroupSnapshot',
   tag: true,
   fields: [
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', source: 'sequence', shape: SequenceNumberShape },
     { name: 'ring', shape: RingShape },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'processes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: GroupPidShape } } },
-    { name: 'told', shape: { kind: 'int' } },
+    { name: 'told', source: 'deliveredUpTo', shape: { kind: 'int' } },
     { name: 'gap', shape: { kind: 'bool' } },
   ],
 }
 
-export const MarkShape: RecordShape = {
+export const WatermarkShape: RecordShape = {
   kind: 'record',
   name: 'Mark',
+  source: 'Watermark',
   tag: true,
-  fields: [{ name: 'place', shape: PlaceShape }],
+  fields: [{ name: 'place', source: 'sequence', shape: SequenceNumberShape }],
 }
 
 export const ReleaseShape: RecordShape = { kind: 'record', name: 'Release', tag: true, fields: [] }
 
-export const UpShape: RecordShape = {
+export const UpstreamShape: RecordShape = {
   kind: 'record',
   name: 'Up',
+  source: 'Upstream',
   tag: true,
-  fields: [{ name: 'saying', shape: SayingShape }],
+  fields: [{ name: 'saying', source: 'numbered', shape: NumberedMessageShape }],
 }
 
-export const OwesShape: RecordShape = {
+export const OutboxReportShape: RecordShape = {
   kind: 'record',
   name: 'Owes',
+  source: 'OutboxReport',
   tag: true,
-  fields: [{ name: 'debt', shape: DebtShape }],
+  fields: [{ name: 'debt', source: 'outbox', shape: OutboxStateShape }],
 }
 
 export const LeavingShape: RecordShape = { kind: 'record', name: 'Leaving', tag: true, fields: [] }
@@ -385,18 +410,22 @@ export const RelayedShape: RecordShape = {
   name: 'Relayed',
   tag: true,
   fields: [
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', source: 'sequence', shape: SequenceNumberShape },
     { name: 'payload', shape: PayloadShape },
     { name: 'from', shape: { kind: 'node' } },
-    { name: 'stamp', shape: StampShape },
+    { name: 'stamp', source: 'messageId', shape: MessageIdShape },
   ],
 }
 
-export const AheadShape: RecordShape = {
+export const StaleEpochShape: RecordShape = {
   kind: 'record',
   name: 'Ahead',
+  source: 'StaleEpoch',
   tag: true,
-  fields: [{ name: 'bond', shape: PlaceShape }, { name: 'reached', shape: PlaceShape }],
+  fields: [
+    { name: 'bond', source: 'epoch', shape: SequenceNumberShape },
+    { name: 'reached', shape: SequenceNumberShape },
+  ],
 }
 
 export const LostShape: RecordShape = {
@@ -410,7 +439,7 @@ export const AttachedShape: RecordShape = {
   kind: 'record',
   name: 'Attached',
   tag: true,
-  fields: [{ name: 'parent', shape: { kind: 'node' } }, { name: 'bond', shape: PlaceShape }],
+  fields: [{ name: 'parent', shape: { kind: 'node' } }, { name: 'bond', source: 'epoch', shape: SequenceNumberShape }],
 }
 
 export const DetachedShape: RecordShape = { kind: 'record', name: 'Detached', tag: true, fields: [] }
@@ -426,14 +455,14 @@ export const ReachedShape: RecordShape = {
   kind: 'record',
   name: 'Reached',
   tag: true,
-  fields: [{ name: 'place', shape: PlaceShape }],
+  fields: [{ name: 'place', source: 'sequence', shape: SequenceNumberShape }],
 }
 
 export const MissedShape: RecordShape = {
   kind: 'record',
   name: 'Missed',
   tag: true,
-  fields: [{ name: 'place', shape: PlaceShape }],
+  fields: [{ name: 'place', source: 'sequence', shape: SequenceNumberShape }],
 }
 
 export const LeaveParentShape: RecordShape = { kind: 'record', name: 'LeaveParent', tag: true, fields: [] }
@@ -505,9 +534,10 @@ export const SatellitesReloadedShape: RecordShape = {
   ],
 }
 
-export const SteeringShape: EnumShape = {
+export const SatelliteCommandShape: EnumShape = {
   kind: 'enum',
   name: 'Steering',
+  source: 'SatelliteCommand',
   cases: [
     {
       name: 'MoveSatellite',
@@ -523,7 +553,10 @@ export const SteerSatellitesShape: RecordShape = {
   kind: 'record',
   name: 'SteerSatellites',
   tag: true,
-  fields: [{ name: 'request', shape: { kind: 'int' } }, { name: 'steering', shape: SteeringShape }],
+  fields: [
+    { name: 'request', shape: { kind: 'int' } },
+    { name: 'steering', source: 'command', shape: SatelliteCommandShape },
+  ],
 }
 
 export const SatellitesSteeredShape: RecordShape = {
@@ -539,15 +572,15 @@ export const SatellitesSteeredShape: RecordShape = {
 
 const GroupFragment$ = maker<Payload>('kind', 'group', 'pid', 'place', 'body', 'size')
 const GroupPid$ = maker<GroupPid>('group', 'pid')
-const farewell$ = maker<Named>('kind')
+const leaveTimeout$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Place$ = maker<Place>('ring', 'index', 'part')
-const Taken$ = maker<Taken>('kind', 'bond')
-const Debt$ = maker<Debt>('born', 'settled', 'changes')
-const Owes$ = maker<Owes>('kind', 'debt')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index', 'part')
+const SessionRefused$ = maker<SessionRefused>('kind', 'bond')
+const OutboxState$ = maker<OutboxState>('born', 'settled', 'changes')
+const OutboxReport$ = maker<OutboxReport>('kind', 'debt')
 const Welcome$ = maker<Welcome>('kind', 'bond', 'life', 'last', 'own')
 const Attached$ = maker<Attached>('kind', 'parent', 'bond')
-const Ahead$ = maker<Ahead>('kind', 'bond', 'reached')
+const StaleEpoch$ = maker<StaleEpoch>('kind', 'bond', 'reached')
 const Leaving$ = maker<Leaving>('kind')
 const ParentLeft$ = maker<ParentLeft>('kind')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
@@ -561,11 +594,11 @@ const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Detached$ = maker<Detached>('kind')
 const RingQuorum$ = maker<RingQuorum>('ring', 'members', 'quorate')
 const QuorumForwarded$ = maker<QuorumForwarded>('kind', 'verdict')
-const Saying$ = maker<Saying>('number', 'payload')
-const Up$ = maker<Up>('kind', 'saying')
+const NumberedMessage$ = maker<NumberedMessage>('number', 'payload')
+const Upstream$ = maker<Upstream>('kind', 'saying')
 
 /** The order of sequence numbers: by ring id, then by index. */
-export function precedes(one: Place, other: Place): boolean {
+export function precedes(one: SequenceNumber, other: SequenceNumber): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
@@ -604,7 +637,7 @@ export function isJoinOrLeave(payload: Payload): boolean {
  * Whether a message is a duplicate, given the latest id `previous` from its sender. Joins and leaves are always applied again, because
  * they may have been undone since.
  */
-export function isDuplicate(previous: Stamp | null, messageId: Stamp, payload: Payload): boolean {
+export function isDuplicate(previous: MessageId | null, messageId: MessageId, payload: Payload): boolean {
   if (previous !== null) return same(previous.born, messageId.born) &&
     messageId.number <= previous.number &&
     !isJoinOrLeave(payload)
@@ -612,7 +645,7 @@ export function isDuplicate(previous: Stamp | null, messageId: Stamp, payload: P
 }
 
 /** The id to remember after a delivery. */
-export function laterId(previous: Stamp | null, messageId: Stamp): Stamp {
+export function laterId(previous: MessageId | null, messageId: MessageId): MessageId {
   if (previous !== null) {
     if (same(previous.born, messageId.born) && previous.number > messageId.number) {
       return previous
@@ -630,30 +663,30 @@ export interface SatelliteConfig {}
 export interface SatelliteState {
   readonly phase: SatellitePhase
   /** The incarnation number, incremented at each start. */
-  readonly life: number
+  /** incarnation */ readonly life: number
   /**
    * The latest accepted epoch. No earlier one is accepted, even after a restart. A session does not wait for its save, or a slow disk
    * would cost the satellite each new parent. Only a parent of another quorate ring could use an epoch that a crash has lost.
    */
-  readonly bond: Place
+  /** sessionEpoch */ readonly bond: SequenceNumber
   /** The current parent. */
   readonly parent: NodeId | null
   /** The latest sequence number received from a parent; `None` until the first `GroupSnapshot`. */
-  readonly last: Place | null
+  readonly last: SequenceNumber | null
   /** The ring in the last `GroupSnapshot`. */
   readonly latest: Ring
   /** The members of that ring. */
   readonly members: SortedSet<NodeId>
   /** This satellite's processes that are in groups. */
-  readonly own: SortedSet<GroupPid>
+  /** ownProcesses */ readonly own: SortedSet<GroupPid>
   /** The number of the last message that its processes sent. */
   readonly count: number
   /** Its messages that have not been delivered back yet, oldest first. */
-  readonly owed: List<Saying>
+  /** outbox */ readonly owed: List<NumberedMessage>
   /** The first epoch of this incarnation. */
-  readonly born: Place | null
+  /** firstEpoch */ readonly born: SequenceNumber | null
   /** For each satellite, the latest of its messages that was delivered here, to suppress duplicates. */
-  readonly heard: SortedMap<NodeId, Stamp>
+  /** deliveredIds */ readonly heard: SortedMap<NodeId, MessageId>
   /** The satellite is shutting down, and accepts no new parent. */
   readonly leaving: boolean
   readonly armed: SortedSet<Named>
@@ -666,23 +699,23 @@ type SatelliteWork = Work<SatelliteConfig, SatelliteState>
 /**
  * Limits the wait for an answer to `Leaving`. The parent may be in a membership change, or too old to know that message.
  */
-const farewell: Named = farewell$({ kind: 'farewell' })
+const leaveTimeout: Named = leaveTimeout$({ kind: 'farewell' })
 
 /** The state before `start`. */
 function fresh({ self }: SatelliteGiven): SatelliteState {
   return {
     phase: 'Alone',
     life: 0,
-    bond: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
+    bond: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
     parent: null,
     last: null,
     latest: Ring$({ rep: self, seq: 0 }),
     members: emptySet<NodeId>(),
     own: emptySet<GroupPid>(),
     count: 0,
-    owed: List.of<Saying>(),
+    owed: List.of<NumberedMessage>(),
     born: null,
-    heard: emptyMap<NodeId, Stamp>(),
+    heard: emptyMap<NodeId, MessageId>(),
     leaving: false,
     armed: emptySet(),
   }
@@ -722,10 +755,10 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
       .with('Alone', () => ignoring('it is free'))
       .exhaustive())
     .with('LeaveParent', () => x => onLeaveParent(x))
-    .with('farewell', () => x => onFarewell(x))
+    .with('farewell', () => x => onLeaveTimeout(x))
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Down', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
-      .with('Bound', () => (x, { body, from }) => onDown(x, body as Down, from))
+      .with('Bound', () => (x, { body, from }) => onDownstream(x, body as Downstream, from))
       .with('Alone', () => ignoring('the satellite has no parent'))
       .exhaustive())
     .with('Relayed', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
@@ -733,11 +766,11 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
       .with('Alone', () => ignoring('the satellite has no parent'))
       .exhaustive())
     .with('Mark', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
-      .with('Bound', () => (x, { body, from }) => onMark(x, body as Mark, from))
+      .with('Bound', () => (x, { body, from }) => onWatermark(x, body as Watermark, from))
       .with('Alone', () => ignoring('the satellite has no parent'))
       .exhaustive())
     .with('Roster', () => match<SatellitePhase, Reaction<SatelliteWork>>(phase)
-      .with('Bound', () => (x, { body, from }) => onRoster(x, body as Roster, from))
+      .with('Bound', () => (x, { body, from }) => onGroupSnapshot(x, body as GroupSnapshot, from))
       .with('Alone', () => ignoring('the satellite has no parent'))
       .exhaustive())
     .otherwise(() => ignoring('not handled here'))
@@ -754,7 +787,7 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   const other: NodeId | null = (state.parent === peer ? null : state.parent) as NodeId | null
   if (x.asked(10, precedes(reached, theirs) && !state.leaving)) {
     if (x.asked(11, other !== null)) {
-      x.send(Taken$({ kind: 'Taken', bond: state.bond }), other ?? peer)
+      x.send(SessionRefused$({ kind: 'Taken', bond: state.bond }), other ?? peer)
     }
     state.bond = x.wrote(12, theirs)
     if (x.asked(13, state.parent === null && same(theirs.ring, state.latest))) {
@@ -765,9 +798,15 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
     const acknowledged: number = size(state.owed) === 0
       ? state.count
       : int(itemAt(state.owed, 0, '227:58').number - 1, '227:58')
-    const changes = new List<Saying>(state.owed.items.filter(s => isJoinOrLeave(s.payload)))
+    const changes = new List<NumberedMessage>(state.owed.items.filter(s => isJoinOrLeave(s.payload)))
     state.born = x.wrote(16, state.born ?? theirs)
-    x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled: acknowledged, changes }) }), peer)
+    x.send(
+      OutboxReport$({
+        kind: 'Owes',
+        debt: OutboxState$({ born: state.born ?? theirs, settled: acknowledged, changes }),
+      }),
+      peer,
+    )
     x.send(Welcome$({ kind: 'Welcome', bond: theirs, life: state.life, last: state.last, own: state.own }), peer)
     x.emit(Attached$({ kind: 'Attached', parent: peer, bond: theirs }))
     for (const numbered of state.owed.items) {
@@ -775,9 +814,9 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
     }
   } else {
     if (x.asked(17, other === null && !state.leaving)) {
-      x.send(Ahead$({ kind: 'Ahead', bond: theirs, reached }), peer)
+      x.send(StaleEpoch$({ kind: 'Ahead', bond: theirs, reached }), peer)
     }
-    x.send(Taken$({ kind: 'Taken', bond: theirs }), peer)
+    x.send(SessionRefused$({ kind: 'Taken', bond: theirs }), peer)
   }
 }
 
@@ -800,13 +839,13 @@ function onLeaveParent(x: SatelliteWork): void {
   const p = state.parent
   if (p !== null) {
     x.send(Leaving$({ kind: 'Leaving' }), p)
-    x.arm(farewell, 2000)
+    x.arm(leaveTimeout, 2000)
   } else {
     x.emit(ParentLeft$({ kind: 'ParentLeft' }))
   }
 }
 
-function onFarewell(x: SatelliteWork): void {
+function onLeaveTimeout(x: SatelliteWork): void {
   x.emit(ParentLeft$({ kind: 'ParentLeft' }))
 }
 
@@ -823,9 +862,9 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   }
 }
 
-function onDown(
+function onDownstream(
   x: SatelliteWork,
-  { place: sequence, payload, from: from2, number: number2 }: Down,
+  { place: sequence, payload, from: from2, number: number2 }: Downstream,
   peer: NodeId,
 ): void {
   const { self, state } = x
@@ -856,16 +895,16 @@ function onRelayed(
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void {
+function onWatermark(x: SatelliteWork, { place: sequence }: Watermark, peer: NodeId): void {
   const { state } = x
   if (!x.asked(30, state.parent === peer)) return x.refuse(30) // the peer is not the current parent
   state.last = x.wrote(31, sequence)
 }
 
 /** Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG. */
-function onRoster(
+function onGroupSnapshot(
   x: SatelliteWork,
-  { place: sequence, ring, members: all, processes, told: deliveredUpTo, gap }: Roster,
+  { place: sequence, ring, members: all, processes, told: deliveredUpTo, gap }: GroupSnapshot,
   peer: NodeId,
 ): void {
   const { self, state } = x
@@ -910,8 +949,8 @@ function detach(x: SatelliteWork): void {
   x.become(1, 'Alone')
   x.emit(Detached$({ kind: 'Detached' }))
   reportQuorum(x, false)
-  if (x.asked(2, has(state.armed, farewell))) {
-    x.cancel(farewell)
+  if (x.asked(2, has(state.armed, leaveTimeout))) {
+    x.cancel(leaveTimeout)
     x.emit(ParentLeft$({ kind: 'ParentLeft' }))
   }
 }
@@ -930,7 +969,7 @@ function reportQuorum(x: SatelliteWork, quorate: boolean): void {
 function enqueue(x: SatelliteWork, payload: Payload): void {
   const { state } = x
   state.count = x.wrote(3, int(state.count + 1, '296:14'))
-  const numbered = Saying$({ number: state.count, payload: asDelivered(payload) })
+  const numbered = NumberedMessage$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(4, append(state.owed, numbered))
   sendUpstream(x, numbered)
 }
@@ -938,20 +977,20 @@ function enqueue(x: SatelliteWork, payload: Payload): void {
 /**
  * Sends a message to the parent, but not before the first `GroupSnapshot`, which could otherwise acknowledge it out of order.
  */
-function sendUpstream(x: SatelliteWork, numbered: Saying): void {
+function sendUpstream(x: SatelliteWork, numbered: NumberedMessage): void {
   const { state } = x
   if (!x.asked(5, state.parent !== null)) return // the message waits for a parent and its first snapshot
   const p = state.parent
   if (p !== null) {
     if (!x.asked(6, state.last !== null)) return // the message waits for a parent and its first snapshot
-    x.send(Up$({ kind: 'Up', saying: numbered }), p)
+    x.send(Upstream$({ kind: 'Up', saying: numbered }), p)
   } else {}
 }
 
 /** Handles one of this satellite's own messages that has been delivered back. */
 function acknowledge(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
-  state.owed = x.wrote(7, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
+  state.owed = x.wrote(7, new List<NumberedMessage>(state.owed.items.filter(s => s.number !== number2)))
   state.own = x.wrote(8, withJoinOrLeave(state.own, payload))
 }
 
@@ -1007,17 +1046,22 @@ const sites: readonly Site[] = [
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {
   state: [
-    { name: 'life', shape: { kind: 'int' }, durable: true },
-    { name: 'bond', shape: PlaceShape, durable: true },
+    { name: 'life', source: 'incarnation', shape: { kind: 'int' }, durable: true },
+    { name: 'bond', source: 'sessionEpoch', shape: SequenceNumberShape, durable: true },
     { name: 'parent', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
-    { name: 'last', shape: { kind: 'option', of: PlaceShape }, durable: false },
+    { name: 'last', shape: { kind: 'option', of: SequenceNumberShape }, durable: false },
     { name: 'latest', shape: RingShape, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'own', shape: { kind: 'set', of: GroupPidShape }, durable: false },
+    { name: 'own', source: 'ownProcesses', shape: { kind: 'set', of: GroupPidShape }, durable: false },
     { name: 'count', shape: { kind: 'int' }, durable: false },
-    { name: 'owed', shape: { kind: 'list', of: SayingShape }, durable: false },
-    { name: 'born', shape: { kind: 'option', of: PlaceShape }, durable: false },
-    { name: 'heard', shape: { kind: 'map', key: { kind: 'node' }, of: StampShape }, durable: false },
+    { name: 'owed', source: 'outbox', shape: { kind: 'list', of: NumberedMessageShape }, durable: false },
+    { name: 'born', source: 'firstEpoch', shape: { kind: 'option', of: SequenceNumberShape }, durable: false },
+    {
+      name: 'heard',
+      source: 'deliveredIds',
+      shape: { kind: 'map', key: { kind: 'node' }, of: MessageIdShape },
+      durable: false,
+    },
     { name: 'leaving', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -1038,7 +1082,18 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
     | Regular
     | Activate
     | SyncDone,
-  messages: Hello | Release | Down | Relayed | Mark | Roster | Up | Taken | Owes | Welcome | Ahead | Leaving,
+  messages: Hello
+    | Release
+    | Downstream
+    | Relayed
+    | Watermark
+    | GroupSnapshot
+    | Upstream
+    | SessionRefused
+    | OutboxReport
+    | Welcome
+    | StaleEpoch
+    | Leaving,
 }> = {
   kind: 'machine',
   name: 'Satellite',
@@ -1047,10 +1102,10 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,
-  timers: [{ kind: 'record', name: 'farewell', tag: true, fields: [] }],
-  receives: [HelloShape, ReleaseShape, DownShape, RelayedShape, MarkShape, RosterShape],
+  timers: [{ kind: 'record', name: 'farewell', source: 'leaveTimeout', tag: true, fields: [] }],
+  receives: [HelloShape, ReleaseShape, DownstreamShape, RelayedShape, WatermarkShape, GroupSnapshotShape],
   hears: [LostShape, LeaveParentShape, MulticastShape],
-  sends: [UpShape, TakenShape, OwesShape, WelcomeShape, AheadShape, LeavingShape],
+  sends: [UpstreamShape, SessionRefusedShape, OutboxReportShape, WelcomeShape, StaleEpochShape, LeavingShape],
   emits: [
     DetachedShape,
     ParentLeftShape,
@@ -1071,3 +1126,29 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Place = SequenceNumber
+export const PlaceShape = SequenceNumberShape
+export type Saying = NumberedMessage
+export const SayingShape = NumberedMessageShape
+export type Debt = OutboxState
+export const DebtShape = OutboxStateShape
+export type Stamp = MessageId
+export const StampShape = MessageIdShape
+export type Taken = SessionRefused
+export const TakenShape = SessionRefusedShape
+export type Down = Downstream
+export const DownShape = DownstreamShape
+export type Roster = GroupSnapshot
+export const RosterShape = GroupSnapshotShape
+export type Mark = Watermark
+export const MarkShape = WatermarkShape
+export type Up = Upstream
+export const UpShape = UpstreamShape
+export type Owes = OutboxReport
+export const OwesShape = OutboxReportShape
+export type Ahead = StaleEpoch
+export const AheadShape = StaleEpochShape
+export type Steering = SatelliteCommand
+export const SteeringShape = SatelliteCommandShape

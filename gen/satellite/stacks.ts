@@ -17,7 +17,13 @@ import {
 import { type List, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { $hashes } from '../hashes.ts'
-import { type Tell, TellShape, type Told, ToldShape, type Word } from '../satellite/messages.ts'
+import {
+  type ParentDeliver,
+  ParentDeliverShape,
+  type ParentMessage,
+  type ParentMulticast,
+  ParentMulticastShape,
+} from '../satellite/messages.ts'
 import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payload } from '../totem/types.ts'
 
 /**
@@ -30,7 +36,7 @@ const file = 'spec/satellite/stacks.mu'
 
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
 const Multicast$ = maker<Multicast>('kind', 'payload')
-const Told$ = maker<Told>('kind', 'word', 'from')
+const ParentDeliver$ = maker<ParentDeliver>('kind', 'word', 'from')
 
 /**
  * The process group of the parents' messages. No process joins it, so corosync orders its messages but delivers them to no client.
@@ -38,11 +44,11 @@ const Told$ = maker<Told>('kind', 'word', 'from')
 export const parents: string = 'muster-satellites'
 
 /** Encodes a message between parents. `read` decodes one, and returns an empty list for invalid bytes. */
-export function written(word: Word): string {
+export function written(word: ParentMessage): string {
   return external('satellite/stacks.written', word)
 }
 
-export function read(body2: string): List<Word> {
+export function read(body2: string): List<ParentMessage> {
   return external('satellite/stacks.read', body2)
 }
 
@@ -78,12 +84,12 @@ function copy(state: ParentWordsState): Open<ParentWordsState> {
 function react(name: string): Reaction<ParentWordsWork> {
   return match<string, Reaction<ParentWordsWork>>(name)
     .with('start', () => () => {})
-    .with('Tell', () => (x, { body }) => onTell(x, body as Tell))
+    .with('Tell', () => (x, { body }) => onParentMulticast(x, body as ParentMulticast))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onTell(x: ParentWordsWork, { word: content }: Tell): void {
+function onParentMulticast(x: ParentWordsWork, { word: content }: ParentMulticast): void {
   const body2 = written(content)
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -97,7 +103,7 @@ function onDeliver(x: ParentWordsWork, { payload, from: peer }: Deliver): void {
     const { group, body: body2 } = payload
     if (!x.asked(1, group === parents)) return x.refuse(1) // the message is not for the parents' group
     for (const content of read(body2).items) {
-      x.emit(Told$({ kind: 'Told', word: content, from: peer }))
+      x.emit(ParentDeliver$({ kind: 'Told', word: content, from: peer }))
     }
   } else {}
 }
@@ -122,8 +128,8 @@ const rules: Rules<ParentWordsConfig, ParentWordsState> = {
 
 /** Carries the messages between parents as CPG multicasts. */
 export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
-  hears: Tell | Deliver,
-  emits: Multicast | Told,
+  hears: ParentMulticast | Deliver,
+  emits: Multicast | ParentDeliver,
   messages: never,
 }> = {
   kind: 'machine',
@@ -135,9 +141,9 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [TellShape, DeliverShape],
+  hears: [ParentMulticastShape, DeliverShape],
   sends: [],
-  emits: [MulticastShape, ToldShape],
+  emits: [MulticastShape, ParentDeliverShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -26,15 +26,15 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { mayRun, runs, showsFailure } from '../cluster/history-entries.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Job,
-  type Own,
+  type NodeHistory,
   emptyHistory,
   nodeHistoryOf,
   withFailuresCleared,
 } from '../cluster/outcomes.ts'
 import { asFenced, asLost, asOnline } from '../cluster/peers.ts'
-import type { Cib, Failures, History, NodeEntry, Outcome, Promotion } from '../policy/cib.ts'
+import type { Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry, Promotion } from '../policy/cib.ts'
 import {
   exitError,
   exitFailedPromoted,
@@ -50,13 +50,13 @@ import {
 import { infinity } from '../policy/scores.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
-import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
+import { type NameValueSet, NameValueSetShape, type Rule, type Value } from '../policy/values.ts'
 import { type Fencer, FencerShape } from '../survival/fencer.ts'
 import { cutOff } from '../survival/quorum.ts'
 import { historyAt, storeHistory, withFailCount, withOperation } from '../survival/reaction.ts'
 import {
+  type ClusterState,
   type Defect,
-  type Situation,
   isUp,
   kindOf,
   members,
@@ -98,7 +98,7 @@ export type Event =
 /**
  * The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
  */
-export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
+export type FixedSetup = Rec & { readonly fencer: Fencer; readonly attributes: List<List<NameValueSet>> }
 
 export const EventShape: EnumShape = {
   kind: 'enum',
@@ -136,13 +136,14 @@ export const EventShape: EnumShape = {
   ],
 }
 
-export const SiteShape: RecordShape = {
+export const FixedSetupShape: RecordShape = {
   kind: 'record',
   name: 'Site',
+  source: 'FixedSetup',
   tag: false,
   fields: [
     { name: 'fencer', shape: FencerShape },
-    { name: 'attributes', shape: { kind: 'list', of: { kind: 'list', of: BlockShape } } },
+    { name: 'attributes', shape: { kind: 'list', of: { kind: 'list', of: NameValueSetShape } } },
   ],
 }
 
@@ -164,7 +165,7 @@ const QuorumBack$ = maker<Event>('kind')
 const FailuresExpire$ = maker<Event>('kind')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const Defect$ = maker<Defect>('name', 'host', 'task')
 const Job$ = maker<Job>(
   'name',
@@ -178,11 +179,11 @@ const Job$ = maker<Job>(
   'expected',
   'notifies',
 )
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 
 /** The faults that can occur in this state, limited to the given nodes, resources and fence devices. */
 export function faultsAt(
-  cluster: Situation,
+  cluster: ClusterState,
   survey: Survey,
   hosts: SortedSet<number>,
   names: SortedSet<string>,
@@ -243,7 +244,7 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
 }
 
 /** The repairs that can occur in this state. */
-export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
+export function repairsAt(cluster: ClusterState, survey: Survey): List<Event> {
   let all: List<Event> = new List<Event>(cluster.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
     concat(all, new List<Event>(cluster.standby.items.map(h2 => StandbyOver$({ kind: 'StandbyOver', host: h2 })))),
@@ -266,7 +267,7 @@ export function isRepair(event: Event): boolean {
 }
 
 /** The state directly after an event, before the cluster reacts. */
-export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
+export function applyEvent(cluster: ClusterState, survey: Survey, setup: FixedSetup, event: Event): ClusterState {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
     return has(ringNodes(cluster.cib), h)
@@ -341,7 +342,7 @@ export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, eve
 }
 
 /** The cluster as its CIB records it, with all pending operations completed. */
-export function asRecorded(cib: Cib): Situation {
+export function asRecorded(cib: Cib): ClusterState {
   return alter(stateWithoutFaults(
     alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => withPendingCompleted(n))) }),
   ), {
@@ -364,8 +365,8 @@ export function failedEverywhere(cib: Cib, name2: string): boolean {
 /**
  * Brings all nodes up, grants all tickets and records past quorum (`panics`, no-quorum-panic). Failures, standby and maintenance remain.
  */
-export function bringAllUp(cluster: Situation, setup: Site_): Situation {
-  let cluster2: Situation = cluster
+export function bringAllUp(cluster: ClusterState, setup: FixedSetup): ClusterState {
+  let cluster2: ClusterState = cluster
   const satellites = setOf<number>(
     indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '133:78'))),
   )
@@ -401,8 +402,12 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
 }
 
 /** Replaces the promotion scores of a resource with those that its agent is known to set on each node. */
-export function withPromotionScores(cluster: Situation, name2: string, scores: SortedMap<number, number>): Situation {
-  let cluster2: Situation = cluster
+export function withPromotionScores(
+  cluster: ClusterState,
+  name2: string,
+  scores: SortedMap<number, number>,
+): ClusterState {
+  let cluster2: ClusterState = cluster
   for (const [h, score] of pairs(scores)) {
     const others = new List<Promotion>(
       itemAt(cluster2.cib.nodes, h, '149:30').promotions.items.filter(p => p.name !== name2),
@@ -427,19 +432,19 @@ export function withPromotionScores(cluster: Situation, name2: string, scores: S
  * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
  * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
  */
-export function withConfiguration(cluster: Situation, other: Cib): Situation {
+export function withConfiguration(cluster: ClusterState, other: Cib): ClusterState {
   const removed = without(
     setOf<string>(cluster.cib.resources.items.map(r => r.name)),
     setOf<string>(other.resources.items.map(r2 => r2.name)),
   )
   const lostDevices = optionsOf(cluster.cib).devices && !optionsOf(other).devices
-  const watchdog = Block$({
+  const watchdog = NameValueSet$({
     rule: Known$({ kind: 'Known', holds: true }),
     values: mapOf<string, Value>([['have-watchdog', valueOne]]),
   })
   return alter(cluster, {
     cib: alter(cluster.cib, {
-      settings: lostDevices ? concat(List.of<Block>(watchdog), other.settings) : other.settings,
+      settings: lostDevices ? concat(List.of<NameValueSet>(watchdog), other.settings) : other.settings,
       resourceDefaults: other.resourceDefaults,
       resources: other.resources,
       constraints: other.constraints,
@@ -451,7 +456,7 @@ export function withConfiguration(cluster: Situation, other: Cib): Situation {
 /** Removes the failures, promotion scores and history of these resources from a node. */
 export function withoutResources(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
-    failures: new List<Failures>(node.failures.items.filter(f => !has(names, f.name))),
+    failures: new List<FailCountEntry>(node.failures.items.filter(f => !has(names, f.name))),
     promotions: new List<Promotion>(node.promotions.items.filter(p => !has(names, p.name))),
     peer: given(
       node.peer,
@@ -490,7 +495,7 @@ export function withPendingCompleted(node: NodeEntry): NodeEntry {
     peer: alter(p, {
       histories: new List<History>(
         p.histories.items.map(
-          h => alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => asCompleted(o))) })
+          h => alter(h, { outcomes: new List<OpHistoryEntry>(h.outcomes.items.map(o => asCompleted(o))) })
         ),
       ),
     }),
@@ -498,16 +503,16 @@ export function withPendingCompleted(node: NodeEntry): NodeEntry {
   return node
 }
 
-export function asCompleted(o: Outcome): Outcome {
+export function asCompleted(o: OpHistoryEntry): OpHistoryEntry {
   return o.status === statusPending
     ? alter(o, { status: statusDone, code: Math.max(o.expected, exitOk), call: 0 })
     : alter(o, { call: 0 })
 }
 
 /** The cluster as the partition `side` sees it, once it has lost all other members. */
-export function partitionOf(given2: Situation, side: SortedSet<number>): Situation {
+export function partitionOf(given2: ClusterState, side: SortedSet<number>): ClusterState {
   const others = without(members(given2.cib), side)
-  let cluster: Situation = alter(given2, { away: union(given2.away, others) })
+  let cluster: ClusterState = alter(given2, { away: union(given2.away, others) })
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
@@ -519,7 +524,7 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
 }
 
 /** The cluster as the node `h` sees it, once it is cut off from the others. */
-export function isolatedView(cluster: Situation, h: number): Situation {
+export function isolatedView(cluster: ClusterState, h: number): ClusterState {
   const voting = cluster.voting
   if (voting !== null) return partitionOf(alter(cluster, { voting: cutOff(voting) }), setOf<number>([h]))
   return partitionOf(cluster, setOf<number>([h]))
@@ -528,8 +533,8 @@ export function isolatedView(cluster: Situation, h: number): Situation {
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
  */
-export function disconnectNode(cluster: Situation, survey: Survey, h: number): Situation {
-  let cluster2: Situation = cluster
+export function disconnectNode(cluster: ClusterState, survey: Survey, h: number): ClusterState {
+  let cluster2: ClusterState = cluster
   const node = itemAt(cluster2.cib.nodes, h, '228:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
@@ -562,8 +567,8 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
  */
-export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situation {
-  let cluster2: Situation = cluster
+export function rejoinNode(cluster: ClusterState, setup: FixedSetup, h: number): ClusterState {
+  let cluster2: ClusterState = cluster
   const node = itemAt(cluster2.cib.nodes, h, '252:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
@@ -593,8 +598,8 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
   return cluster2
 }
 
-export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
-  let cluster2: Situation = cluster
+export function setNodeFlag(cluster: ClusterState, h: number, name2: string, isSet: boolean): ClusterState {
+  let cluster2: ClusterState = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
@@ -609,7 +614,7 @@ export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet:
 }
 
 /** Makes an operation of a resource fail on these nodes from now on. */
-export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
+export function withDefect(cluster: ClusterState, name2: string, hosts: SortedSet<number>, task: string): ClusterState {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
   })
@@ -618,13 +623,13 @@ export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<n
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
  */
-export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
+export function monitorOf(cluster: ClusterState, name2: string, h: number): Job | null {
   const history = first(
     new List<History>(historyAt(cluster, h).histories.items.filter(one => one.name === name2 && runs(one.outcomes))),
   )
   if (history !== null) {
     const o = last(
-      new List<Outcome>(
+      new List<OpHistoryEntry>(
         history.outcomes.items.filter(o2 => o2.interval > 0 && !o2.latest && o2.expected !== exitNotRunning),
       ),
     )
@@ -650,7 +655,7 @@ export function monitorOperation(of2: History, interval: number, expected: numbe
 }
 
 /** Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance. */
-export function failMonitor(cluster: Situation, name2: string, h: number): Situation {
+export function failMonitor(cluster: ClusterState, name2: string, h: number): ClusterState {
   const job = monitorOf(cluster, name2, h)
   if (job !== null) return storeHistory(
     cluster,
@@ -658,7 +663,7 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
     withOperation(
       historyAt(cluster, h),
       job,
-      Ending$({
+      AgentResult$({
         status: statusDone,
         code: job.expected === exitPromoted ? exitFailedPromoted : exitError,
         at: cluster.cib.now,
@@ -671,7 +676,7 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
 }
 
 /** The resources that have failures and a failure-timeout. A failed stop does not expire. */
-export function expiringResources(cluster: Situation, survey: Survey): SortedSet<string> {
+export function expiringResources(cluster: ClusterState, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
       ([name2, s]) => s.expires &&
@@ -682,8 +687,8 @@ export function expiringResources(cluster: Situation, survey: Survey): SortedSet
 }
 
 /** Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does. */
-export function cleanUpResources(cluster: Situation, names: SortedSet<string>): Situation {
-  let cluster2: Situation = cluster
+export function cleanUpResources(cluster: ClusterState, names: SortedSet<string>): ClusterState {
+  let cluster2: ClusterState = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
@@ -698,19 +703,19 @@ export function cleanUpResources(cluster: Situation, names: SortedSet<string>): 
 /**
  * The probe after a cleanup replaces a failed last action. It is assumed to find the resource running if it may be.
  */
-export function asProbedAgain(own: Own, name2: string): Own {
+export function asProbedAgain(own: NodeHistory, name2: string): NodeHistory {
   return alter(own, {
     histories: new List<History>(
       own.histories.items.map(
         h => h.name === name2
-          ? alter(h, { outcomes: new List<Outcome>(h.outcomes.items.map(o => asProbe(o, mayRun(h.outcomes)))) })
+          ? alter(h, { outcomes: new List<OpHistoryEntry>(h.outcomes.items.map(o => asProbe(o, mayRun(h.outcomes)))) })
           : h
       ),
     ),
   })
 }
 
-export function asProbe(o: Outcome, active: boolean): Outcome {
+export function asProbe(o: OpHistoryEntry, active: boolean): OpHistoryEntry {
   return o.interval === 0 && showsFailure(o)
     ? alter(o, {
         task: taskMonitor,
@@ -720,3 +725,7 @@ export function asProbe(o: Outcome, active: boolean): Outcome {
       })
     : o
 }
+
+// The serialised names, for programs that import them.
+export type Site_ = FixedSetup
+export const SiteShape = FixedSetupShape

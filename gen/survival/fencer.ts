@@ -4,7 +4,7 @@ import { concat, first, has, meets, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet } from '../../src/core/value.ts'
-import { type Situation, members } from '../survival/situation.ts'
+import { type ClusterState, members } from '../survival/situation.ts'
 
 /**
  * Fencing in `muster check CIB.xml`: whether a node can be fenced, by which devices, and whether two nodes can fence each other at once.
@@ -61,7 +61,7 @@ export const FencerShape: RecordShape = {
 }
 
 /** The first level whose devices all respond and can be used by an online member. */
-export function levelFor(fencer: Fencer, cluster: Situation, target: number): List<Device> | null {
+export function levelFor(fencer: Fencer, cluster: ClusterState, target: number): List<Device> | null {
   const up = members(cluster.cib)
   return first(
     new List<List<Device>>(
@@ -73,19 +73,19 @@ export function levelFor(fencer: Fencer, cluster: Situation, target: number): Li
 }
 
 /** Whether the fencing of the node is reported as successful. */
-export function confirms(fencer: Fencer, cluster: Situation, target: number): boolean {
+export function confirms(fencer: Fencer, cluster: ClusterState, target: number): boolean {
   return fencer.watchdog || levelFor(fencer, cluster, target) !== null
 }
 
 /** Whether fencing really stops the node. */
-export function kills(fencer: Fencer, cluster: Situation, target: number): boolean {
+export function kills(fencer: Fencer, cluster: ClusterState, target: number): boolean {
   const level = levelFor(fencer, cluster, target)
   if (level !== null) return level.items.some(d => d.real)
   return fencer.watchdog
 }
 
 /** Whether two nodes that fence each other may both succeed. `one` and `other` are their views of the cluster. */
-export function races(fencer: Fencer, one: Situation, other: Situation): boolean {
+export function races(fencer: Fencer, one: ClusterState, other: ClusterState): boolean {
   if (size(members(one.cib)) !== 1 || size(members(other.cib)) !== 1 || fencer.priorities) {
     return false
   }

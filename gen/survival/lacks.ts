@@ -29,10 +29,10 @@ import { excludedIn, subjectsOf } from '../policy/constraints/unowned.ts'
 import { taskPromote, taskStart } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
 import {
-  type Reason,
+  type LocationScores,
   type Resource,
-  type Spot,
-  type Work_,
+  type SchedulerState,
+  type ScoreReason,
   available,
   promoted,
   stopped,
@@ -52,7 +52,7 @@ const file = 'spec/survival/lacks.mu'
 const { itemAt, nested, round, sum, valueAt } = partialOps(file)
 
 /** The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted. */
-export type Goal = Rec & { readonly name: string; readonly leads: boolean }
+export type Goal = Rec & { readonly name: string; /** needsPromotion */ readonly leads: boolean }
 
 /** The reason why a resource cannot run, or be promoted, on one node. */
 export type Obstacle =
@@ -66,7 +66,7 @@ export type Obstacle =
   | Rec & { readonly kind: 'Scored'; readonly because: string }
   | Rec & { readonly kind: 'Unexplained' }
 
-export type Bar = Rec & { readonly host: number; readonly obstacle: Obstacle }
+export type NodeObstacle = Rec & { readonly host: number; readonly obstacle: Obstacle }
 
 /** The reason why a goal is not met. */
 export type Cause =
@@ -76,16 +76,23 @@ export type Cause =
   | Rec & { readonly kind: 'Inquorate' }
   | Rec & { readonly kind: 'Ticketless'; readonly ticket: string }
   | Rec & { readonly kind: 'TicketOwned'; readonly ticket: string }
-  | Rec & { readonly kind: 'Barred'; readonly bars: List<Bar> }
+  | Rec & { readonly kind: 'Barred'; /** obstacles */ readonly bars: List<NodeObstacle> }
 
 /** A goal that is not met. The goals in `dependents` are unmet only because this one is. */
-export type Lack = Rec & { readonly goal: Goal; readonly cause: Cause; readonly followers: List<Goal> }
+export type Outage = Rec & {
+  readonly goal: Goal
+  readonly cause: Cause
+  /** dependents */ readonly followers: List<Goal>
+}
 
 export const GoalShape: RecordShape = {
   kind: 'record',
   name: 'Goal',
   tag: false,
-  fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'leads', shape: { kind: 'bool' } }],
+  fields: [
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'leads', source: 'needsPromotion', shape: { kind: 'bool' } },
+  ],
 }
 
 export const ObstacleShape: EnumShape = {
@@ -94,19 +101,20 @@ export const ObstacleShape: EnumShape = {
   cases: [
     { name: 'Threshold', fields: [{ name: 'name', shape: { kind: 'text' } }] },
     { name: 'Banned', fields: [{ name: 'constraint', shape: { kind: 'text' } }] },
-    { name: 'Unlisted', fields: [] },
-    { name: 'Unwilling', fields: [] },
+    { name: 'Unlisted', source: 'NotOptedIn', fields: [] },
+    { name: 'Unwilling', source: 'NoPromotionScore', fields: [] },
     { name: 'Colocated', fields: [{ name: 'constraint', shape: { kind: 'text' } }] },
-    { name: 'Behind', fields: [{ name: 'constraint', shape: { kind: 'text' } }] },
-    { name: 'GivenUp', fields: [] },
+    { name: 'Behind', source: 'OrderedAfter', fields: [{ name: 'constraint', shape: { kind: 'text' } }] },
+    { name: 'GivenUp', source: 'StoppedOnFailure', fields: [] },
     { name: 'Scored', fields: [{ name: 'because', shape: { kind: 'text' } }] },
     { name: 'Unexplained', fields: [] },
   ],
 }
 
-export const BarShape: RecordShape = {
+export const NodeObstacleShape: RecordShape = {
   kind: 'record',
   name: 'Bar',
+  source: 'NodeObstacle',
   tag: false,
   fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'obstacle', shape: ObstacleShape }],
 }
@@ -121,43 +129,48 @@ export const CauseShape: EnumShape = {
     { name: 'Inquorate', fields: [] },
     { name: 'Ticketless', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
     { name: 'TicketOwned', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
-    { name: 'Barred', fields: [{ name: 'bars', shape: { kind: 'list', of: BarShape } }] },
+    {
+      name: 'Barred',
+      source: 'NoEligibleNode',
+      fields: [{ name: 'bars', source: 'obstacles', shape: { kind: 'list', of: NodeObstacleShape } }],
+    },
   ],
 }
 
-export const LackShape: RecordShape = {
+export const OutageShape: RecordShape = {
   kind: 'record',
   name: 'Lack',
+  source: 'Outage',
   tag: false,
   fields: [
     { name: 'goal', shape: GoalShape },
     { name: 'cause', shape: CauseShape },
-    { name: 'followers', shape: { kind: 'list', of: GoalShape } },
+    { name: 'followers', source: 'dependents', shape: { kind: 'list', of: GoalShape } },
   ],
 }
 
 const Disabled$ = maker<Cause>('kind')
-const Lack$ = maker<Lack>('goal', 'cause', 'followers')
-const Unlisted$ = maker<Obstacle>('kind')
-const Unwilling$ = maker<Obstacle>('kind')
+const Outage$ = maker<Outage>('goal', 'cause', 'followers')
+const NotOptedIn$ = maker<Obstacle>('kind')
+const NoPromotionScore$ = maker<Obstacle>('kind')
 const Blocked$ = maker<Cause>('kind')
 const Inquorate$ = maker<Cause>('kind')
 const Ticketless$ = maker<Cause>('kind', 'ticket')
 const TicketOwned$ = maker<Cause>('kind', 'ticket')
 const Unmanaged$ = maker<Cause>('kind')
-const Barred$ = maker<Cause>('kind', 'bars')
-const Bar$ = maker<Bar>('host', 'obstacle')
+const NoEligibleNode$ = maker<Cause>('kind', 'bars')
+const NodeObstacle$ = maker<NodeObstacle>('host', 'obstacle')
 const Banned$ = maker<Obstacle>('kind', 'constraint')
 const Threshold$ = maker<Obstacle>('kind', 'name')
-const Behind$ = maker<Obstacle>('kind', 'constraint')
-const GivenUp$ = maker<Obstacle>('kind')
+const OrderedAfter$ = maker<Obstacle>('kind', 'constraint')
+const StoppedOnFailure$ = maker<Obstacle>('kind')
 const Colocated$ = maker<Obstacle>('kind', 'constraint')
 const Scored$ = maker<Obstacle>('kind', 'because')
 const Unexplained$ = maker<Obstacle>('kind')
 const Goal$ = maker<Goal>('name', 'leads')
 
 /** Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive. */
-export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
+export function outagesOf(work: SchedulerState, missing: SortedMap<Goal, number>): List<Outage> {
   const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
   const awaited = mapValues(
     missing,
@@ -171,9 +184,9 @@ export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<L
     ),
   )
   const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
-  return new List<Lack>(
+  return new List<Outage>(
     sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '71:11'), g4)), ([g4, r3]) => [r3]).map(
-      ([g4, r3]) => Lack$({
+      ([g4, r3]) => Outage$({
         goal: g4,
         cause: valueAt(causes, g4, '69:28'),
         followers: new List<Goal>(
@@ -194,8 +207,8 @@ export function isSufficientCause(cause: Cause): boolean {
     return obstacles.items.every(
       b => b.obstacle.kind === 'Threshold' ||
         b.obstacle.kind === 'Banned' ||
-        same(b.obstacle, Unlisted$({ kind: 'Unlisted' })) ||
-        same(b.obstacle, Unwilling$({ kind: 'Unwilling' }))
+        same(b.obstacle, NotOptedIn$({ kind: 'Unlisted' })) ||
+        same(b.obstacle, NoPromotionScore$({ kind: 'Unwilling' }))
     )
   }
   return true
@@ -217,7 +230,7 @@ export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
     : first(without(toSet(path), toSet(before(path, current)))) ?? current
 }
 
-export function causeOf(work: Work_, goal: Goal, r: number): Cause {
+export function causeOf(work: SchedulerState, goal: Goal, r: number): Cause {
   const resource = itemAt(work.resources, r, '99:18')
   if (isDisabled(work, goal, r)) {
     return Disabled$({ kind: 'Disabled' })
@@ -248,10 +261,13 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
   if (ancestry.items.some(i => !itemAt(work.resources, i, '113:32').managed)) {
     return Unmanaged$({ kind: 'Unmanaged' })
   }
-  return Barred$({ kind: 'Barred', bars: goal.leads ? obstaclesToPromotion(work, r) : obstaclesToStart(work, r) })
+  return NoEligibleNode$({
+    kind: 'Barred',
+    bars: goal.leads ? obstaclesToPromotion(work, r) : obstaclesToStart(work, r),
+  })
 }
 
-export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
+export function isDisabled(work: SchedulerState, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
     return itemAt(work.resources, r, '122:12').target === unpromoted || promotedMax(work, top) === 0
@@ -262,7 +278,7 @@ export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
 }
 
 /** A resource and its ancestors, such as its group and its clone. */
-export function selfAndAncestors(work: Work_, r: number): SortedSet<number> {
+export function selfAndAncestors(work: SchedulerState, r: number): SortedSet<number> {
   return nested(
     () => {
       const p = itemAt(work.resources, r, '131:69').parent
@@ -277,29 +293,29 @@ export function selfAndAncestors(work: Work_, r: number): SortedSet<number> {
  * The obstacle to starting the resource on each available node that could run it. Fence devices and remote connections run only on
  * cluster nodes. A bundle's primitive runs only on that bundle's nodes, and no other resource runs there.
  */
-export function obstaclesToStart(work: Work_, r: number): List<Bar> {
+export function obstaclesToStart(work: SchedulerState, r: number): List<NodeObstacle> {
   const resource = itemAt(work.resources, r, '141:18')
   const inside = resource.bundle !== null && topOf(work, r) !== r
   const reasons = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
   const ringOnly = resource.device || resource.connects !== null
-  return new List<Bar>(
+  return new List<NodeObstacle>(
     indices(work.hosts).items.filter(
       h => available(itemAt(work.hosts, h, '148:21')) &&
         (!ringOnly || itemAt(work.hosts, h, '149:28').reach === 'Member') &&
         (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '150:72').closed)
-    ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, reasons) })),
+    ).map(h => NodeObstacle$({ host: h, obstacle: obstacleOn(work, r, h, reasons) })),
   )
 }
 
-export function bundleOf(work: Work_, h: number): number | null {
+export function bundleOf(work: SchedulerState, h: number): number | null {
   const c = itemAt(work.hosts, h, '154:57').connection
   if (c !== null) return itemAt(work.resources, c, '155:14').bundle
   return null
 }
 
-export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reason>): Obstacle {
+export function obstacleOn(work: SchedulerState, r: number, h: number, reasons: List<ScoreReason>): Obstacle {
   const ancestry = selfAndAncestors(work, r)
-  const locations = new List<Spot>(
+  const locations = new List<LocationScores>(
     sortBy(
       work.locations.items.filter(
         l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '164:61') !== null
@@ -319,7 +335,7 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
     !work.options.symmetric &&
     !itemAt(work.hosts, h, '173:13').closed &&
     itemAt(work.resources, r, '174:9').container === null) {
-    return Unlisted$({ kind: 'Unlisted' })
+    return NotOptedIn$({ kind: 'Unlisted' })
   }
   const against = new List<string>(
     sortBy(reasons.items.filter(e => e.host === h && e.score < 0 && e.because !== 'target-role'), e => [e.score]).map(
@@ -328,10 +344,10 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
   )
   const orders = ordersBefore(work, r)
   if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '179:41').place !== null) {
-    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '180:37').name })
+    return OrderedAfter$({ kind: 'Behind', constraint: itemAt(orders, 0, '180:37').name })
   }
   if (size(against) === 0 && isStoppedOnFailure(work, r)) {
-    return GivenUp$({ kind: 'GivenUp' })
+    return StoppedOnFailure$({ kind: 'GivenUp' })
   }
   const colocations = new List<string>(
     work.colocations.items.filter(c => c.explicit && has(ancestry, c.dependent) && abs(c.score) >= infinity).map(
@@ -345,30 +361,30 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
   return Unexplained$({ kind: 'Unexplained' })
 }
 
-export function isStoppedOnFailure(work: Work_, r: number): boolean {
+export function isStoppedOnFailure(work: SchedulerState, r: number): boolean {
   return indices(work.hosts).items.some(
     h => historyOn(work, r, h).items.some(o => o.latest && onFailOf(work, r, o.task, o.interval) === 'stop')
   )
 }
 
 /** The obstacle to promotion on each available node that runs an instance. */
-export function obstaclesToPromotion(work: Work_, r: number): List<Bar> {
+export function obstaclesToPromotion(work: SchedulerState, r: number): List<NodeObstacle> {
   const all = new List<Resource>(
     work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '202:57').entry && size(i.active) !== 0),
   )
-  return new List<Bar>(
+  return new List<NodeObstacle>(
     setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '205:16'))).items.filter(
       h => available(itemAt(work.hosts, h, '206:21'))
-    ).map(h => Bar$({ host: h, obstacle: promotionObstacleOn(work, r, h) })),
+    ).map(h => NodeObstacle$({ host: h, obstacle: promotionObstacleOn(work, r, h) })),
   )
 }
 
-export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle {
+export function promotionObstacleOn(work: SchedulerState, r: number, h: number): Obstacle {
   const ancestry = selfAndAncestors(work, r)
   if (!itemAt(work.cib.nodes, h, '212:14').promotions.items.some(
     p => p.name === itemAt(work.resources, r, '212:54').name && p.score >= 0
   )) {
-    return Unwilling$({ kind: 'Unwilling' })
+    return NoPromotionScore$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
@@ -396,7 +412,7 @@ export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle
 /**
  * The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
  */
-export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> {
+export function prerequisitesOf(work: SchedulerState, goal: Goal, r: number): List<Goal> {
   const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '237:20').entry))
   let all: List<Goal> = new List<Goal>(
     implicitPrerequisites(work, r).items.map(
@@ -428,7 +444,7 @@ export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> 
 }
 
 /** The mandatory ordering constraints for which the resource's start or promotion waits. */
-export function ordersBefore(work: Work_, r: number): List<Order> {
+export function ordersBefore(work: SchedulerState, r: number): List<Order> {
   const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '257:20').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
@@ -462,7 +478,7 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
 }
 
 /** The members that precede the resource in its group, and the containers in which it runs. */
-export function implicitPrerequisites(work: Work_, r: number): List<number> {
+export function implicitPrerequisites(work: SchedulerState, r: number): List<number> {
   const resource = itemAt(work.resources, r, '271:18')
   const parent = itemAt(work.resources, resource.parent ?? r, '272:16')
   return concat(
@@ -490,3 +506,9 @@ export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
     '280:1',
   )
 }
+
+// The serialised names, for programs that import them.
+export type Bar = NodeObstacle
+export const BarShape = NodeObstacleShape
+export type Lack = Outage
+export const LackShape = OutageShape

@@ -4,14 +4,21 @@ import { append, concat, emptySet, has, keysOf, pairs, size, toList, union, with
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
-import { type Deed, DeedShape } from '../cluster/steps.ts'
+import { type StepCommand, StepCommandShape } from '../cluster/steps.ts'
 import { taskStart } from '../policy/ocf.ts'
 import { lacksFenceDevice, optionsOf } from '../policy/unpack/options.ts'
 import { type Event, isRepair } from '../survival/faults.ts'
 import { type Fencer, kills, races } from '../survival/fencer.ts'
-import { type Bar, type Cause, type Goal, type Lack, LackShape } from '../survival/lacks.ts'
-import { type Copy, type Request, RequestShape, interrupted } from '../survival/reaction.ts'
-import { type Defect, DefectShape, type Situation, SituationShape, members, ringNodes } from '../survival/situation.ts'
+import { type Cause, type Goal, type NodeObstacle, type Outage, OutageShape } from '../survival/lacks.ts'
+import { type FencingRequest, FencingRequestShape, type ResourceOnNode, interrupted } from '../survival/reaction.ts'
+import {
+  type ClusterState,
+  ClusterStateShape,
+  type Defect,
+  DefectShape,
+  members,
+  ringNodes,
+} from '../survival/situation.ts'
 import { type Service, type Survey, SurveyShape } from '../survival/survey.ts'
 
 /**
@@ -25,21 +32,21 @@ const { itemAt, valueAt } = partialOps(file)
  * How the reaction to an event ends. The cluster becomes quiescent, waits for fencing that no device can perform, or loops. In a loop,
  * it repeats the actions `again`, and meets the defects `failed` each time.
  */
-export type Finish =
+export type ReactionEnd =
   | Rec & { readonly kind: 'Rests' }
-  | Rec & { readonly kind: 'Waits'; readonly unanswered: SortedSet<Request> }
-  | Rec & { readonly kind: 'Loops'; readonly again: List<Deed>; readonly failed: SortedSet<Defect> }
+  | Rec & { readonly kind: 'Waits'; readonly unanswered: SortedSet<FencingRequest> }
+  | Rec & { readonly kind: 'Loops'; readonly again: List<StepCommand>; readonly failed: SortedSet<Defect> }
 
 /** A cluster after it has reacted to an event, with the actions that it executed. */
-export type Scene = Rec & {
-  readonly at: Situation
+export type ReactionResult = Rec & {
+  /** cluster */ readonly at: ClusterState
   readonly survey: Survey
-  readonly finish: Finish
-  readonly done: List<Deed>
+  readonly finish: ReactionEnd
+  readonly done: List<StepCommand>
 }
 
 export type Violation =
-  | Rec & { readonly kind: 'Stranded'; readonly lack: Lack }
+  | Rec & { readonly kind: 'Stranded'; readonly lack: Outage }
   | Rec & {
     readonly kind: 'Unfenceable'
     readonly host: number
@@ -56,31 +63,37 @@ export type Violation =
   | Rec & { readonly kind: 'Overlaps'; readonly name: string }
   | Rec & { readonly kind: 'FenceRace' }
 
-export const FinishShape: EnumShape = {
+export const ReactionEndShape: EnumShape = {
   kind: 'enum',
   name: 'Finish',
+  source: 'ReactionEnd',
   cases: [
-    { name: 'Rests', fields: [] },
-    { name: 'Waits', fields: [{ name: 'unanswered', shape: { kind: 'set', of: RequestShape } }] },
+    { name: 'Rests', source: 'BecomesQuiescent', fields: [] },
+    {
+      name: 'Waits',
+      source: 'AwaitsFencing',
+      fields: [{ name: 'unanswered', shape: { kind: 'set', of: FencingRequestShape } }],
+    },
     {
       name: 'Loops',
       fields: [
-        { name: 'again', shape: { kind: 'list', of: DeedShape } },
+        { name: 'again', shape: { kind: 'list', of: StepCommandShape } },
         { name: 'failed', shape: { kind: 'set', of: DefectShape } },
       ],
     },
   ],
 }
 
-export const SceneShape: RecordShape = {
+export const ReactionResultShape: RecordShape = {
   kind: 'record',
   name: 'Scene',
+  source: 'ReactionResult',
   tag: false,
   fields: [
-    { name: 'at', shape: SituationShape },
+    { name: 'at', source: 'cluster', shape: ClusterStateShape },
     { name: 'survey', shape: SurveyShape },
-    { name: 'finish', shape: FinishShape },
-    { name: 'done', shape: { kind: 'list', of: DeedShape } },
+    { name: 'finish', shape: ReactionEndShape },
+    { name: 'done', shape: { kind: 'list', of: StepCommandShape } },
   ],
 }
 
@@ -88,7 +101,7 @@ export const ViolationShape: EnumShape = {
   kind: 'enum',
   name: 'Violation',
   cases: [
-    { name: 'Stranded', fields: [{ name: 'lack', shape: LackShape }] },
+    { name: 'Stranded', fields: [{ name: 'lack', shape: OutageShape }] },
     {
       name: 'Unfenceable',
       fields: [
@@ -115,7 +128,7 @@ const Restless$ = maker<Violation>('kind', 'name')
 const Stranded$ = maker<Violation>('kind', 'lack')
 const Doubled$ = maker<Violation>('kind', 'name')
 const Disabled$ = maker<Cause>('kind')
-const Rests$ = maker<Finish>('kind')
+const BecomesQuiescent$ = maker<ReactionEnd>('kind')
 const FailuresExpire$ = maker<Event>('kind')
 const Flaps$ = maker<Violation>('kind', 'name')
 const Restarted$ = maker<Violation>('kind', 'name')
@@ -128,7 +141,7 @@ const Overlaps$ = maker<Violation>('kind', 'name')
  * The violations in a single result. `start` is the survey before the first fault, if a fault has occurred. An outage that existed then
  * is not reported again.
  */
-export function violationsIn(result: Scene, start: Survey | null): List<Violation> {
+export function violationsIn(result: ReactionResult, start: Survey | null): List<Violation> {
   const it = result.finish
   if (it.kind === 'Waits') {
     const { unanswered } = it
@@ -182,7 +195,7 @@ export function isMet(survey: Survey, goal: Goal): boolean {
 }
 
 /** Whether an outage is unintended: the resource is not disabled, or other resources are down because of it. */
-export function isUnintended(outage: Lack): boolean {
+export function isUnintended(outage: Outage): boolean {
   return !same(outage.cause, Disabled$({ kind: 'Disabled' })) || size(outage.followers) !== 0
 }
 
@@ -190,7 +203,7 @@ export function isUnintended(outage: Lack): boolean {
  * Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
  * alone during maintenance. `auxiliary` resources are fence devices and connections; a `Blocked` one is active but cannot be recovered.
  */
-export function isAvoidable(result: Scene, outage: Lack): boolean {
+export function isAvoidable(result: ReactionResult, outage: Outage): boolean {
   const service = valueAt(result.survey.services, outage.goal.name, '89:17')
   if (service.auxiliary || !service.critical || size(result.at.maintenance) !== 0) {
     return false
@@ -206,7 +219,7 @@ export function isAvoidable(result: Scene, outage: Lack): boolean {
 }
 
 /** Whether the resource, or one that it must be colocated with, really cannot run on the node. */
-export function isDefective(result: Scene, blocked: Bar): boolean {
+export function isDefective(result: ReactionResult, blocked: NodeObstacle): boolean {
   const it = blocked.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
@@ -218,7 +231,7 @@ export function isDefective(result: Scene, blocked: Bar): boolean {
 }
 
 /** Whether the obstacle disappears when the failure-timeout expires. */
-export function obstacleExpires(result: Scene, blocked: Bar): boolean {
+export function obstacleExpires(result: ReactionResult, blocked: NodeObstacle): boolean {
   const it = blocked.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
@@ -231,8 +244,8 @@ export function obstacleExpires(result: Scene, blocked: Bar): boolean {
  * The resources that were interrupted although the event did not affect them. `Moved` and `Restarted` are reported only if
  * `muster check` finds a change of the configuration that avoids them.
  */
-export function disturbances(was: Scene, event: Event, now: Scene): List<Violation> {
-  if (!same(now.finish, Rests$({ kind: 'Rests' })) ||
+export function disturbances(was: ReactionResult, event: Event, now: ReactionResult): List<Violation> {
+  if (!same(now.finish, BecomesQuiescent$({ kind: 'Rests' })) ||
     !was.at.cib.quorate ||
     !now.at.cib.quorate ||
     !same(unmetGoals(was.survey), unmetGoals(now.survey))) {
@@ -270,7 +283,7 @@ export function unmetGoals(survey: Survey): SortedSet<Goal> {
 }
 
 /** Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role. */
-export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolean): boolean {
+export function isBystander(survey: Survey, event: Event, c: ResourceOnNode, stays: boolean): boolean {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
     return c.host !== h
@@ -291,14 +304,14 @@ export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolea
  * Whether the reaction of the isolated node `h` matters: the others do not kill it, or it may kill them first. `others` is their state
  * before they react.
  */
-export function mayKeepRunning(fencer: Fencer, others: Situation, h: number): boolean {
+export function mayKeepRunning(fencer: Fencer, others: ClusterState, h: number): boolean {
   return has(ringNodes(others.cib), h) &&
     !lacksFenceDevice(optionsOf(others.cib)) &&
     (!isKilled(fencer, others, h) || size(members(others.cib)) === 1)
 }
 
 /** Whether the partition `side` is allowed to fence the node, and its devices really stop it. */
-export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
+export function isKilled(fencer: Fencer, side: ClusterState, h: number): boolean {
   const options = optionsOf(side.cib)
   return options.fencing && (options.quorate || options.policy === 'Ignore') && kills(fencer, side, h)
 }
@@ -306,7 +319,13 @@ export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
 /**
  * The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.
  */
-export function splitViolations(fencer: Fencer, was: Scene, h: number, others: Scene, alone: Scene): List<Violation> {
+export function splitViolations(
+  fencer: Fencer,
+  was: ReactionResult,
+  h: number,
+  others: ReactionResult,
+  alone: ReactionResult,
+): List<Violation> {
   const isFenced = isKilled(fencer, others.at, h)
   const fencesOthers = members(others.at.cib).items.every(n => isKilled(fencer, alone.at, n))
   if (isFenced || fencesOthers) {
@@ -342,3 +361,9 @@ export function minimumFaults(violation: Violation, events: List<Event>): number
     ? 2
     : 0
 }
+
+// The serialised names, for programs that import them.
+export type Finish = ReactionEnd
+export const FinishShape = ReactionEndShape
+export type Scene = ReactionResult
+export const SceneShape = ReactionResultShape

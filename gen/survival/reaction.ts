@@ -25,9 +25,9 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { isActionEntry, runs } from '../cluster/history-entries.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Job,
-  type Own,
+  type NodeHistory,
   historyOf,
   isProbe,
   nodeHistoryOf,
@@ -40,8 +40,8 @@ import {
   withoutMonitor,
 } from '../cluster/outcomes.ts'
 import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
-import { type Deed, DeedShape, type Step, StepShape, readySteps, stepsIn } from '../cluster/steps.ts'
-import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
+import { type Step, type StepCommand, StepCommandShape, StepShape, readySteps, stepsIn } from '../cluster/steps.ts'
+import type { Cib, FailCountEntry, History, Promotion } from '../policy/cib.ts'
 import {
   exitError,
   exitOk,
@@ -55,15 +55,15 @@ import {
   taskStop,
 } from '../policy/ocf.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import { boolValue, emptyContext, merged } from '../policy/values.ts'
 import { type Fencer, confirms } from '../survival/fencer.ts'
 import {
+  type ClusterState,
+  ClusterStateShape,
   type Defect,
   DefectShape,
-  type Situation,
-  SituationShape,
   kindOf,
   updateQuorumAndDc,
   withNodeFlag,
@@ -84,19 +84,19 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
 /** A resource on a node. */
-export type Copy = Rec & { readonly name: string; readonly host: number }
+export type ResourceOnNode = Rec & { readonly name: string; readonly host: number }
 
 /** A request to fence a node, or with `on` to unfence it. */
-export type Request = Rec & { readonly host: number; readonly on: boolean }
+export type FencingRequest = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
  * `failed` the defects that made an operation fail. `reloadsDue` lists the resources that migrated instead of reloading.
  */
-export type Round = Rec & {
-  readonly at: Situation
-  readonly done: List<Deed>
-  readonly unanswered: SortedSet<Request>
+export type TransitionResult = Rec & {
+  /** cluster */ readonly at: ClusterState
+  readonly done: List<StepCommand>
+  readonly unanswered: SortedSet<FencingRequest>
   readonly failed: SortedSet<Defect>
   readonly reloadsDue: SortedSet<string>
 }
@@ -111,40 +111,43 @@ export const PlanShape: RecordShape = {
   ],
 }
 
-export const CopyShape: RecordShape = {
+export const ResourceOnNodeShape: RecordShape = {
   kind: 'record',
   name: 'Copy',
+  source: 'ResourceOnNode',
   tag: false,
   fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'host', shape: { kind: 'int' } }],
 }
 
-export const RequestShape: RecordShape = {
+export const FencingRequestShape: RecordShape = {
   kind: 'record',
   name: 'Request',
+  source: 'FencingRequest',
   tag: false,
   fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'on', shape: { kind: 'bool' } }],
 }
 
-export const RoundShape: RecordShape = {
+export const TransitionResultShape: RecordShape = {
   kind: 'record',
   name: 'Round',
+  source: 'TransitionResult',
   tag: false,
   fields: [
-    { name: 'at', shape: SituationShape },
-    { name: 'done', shape: { kind: 'list', of: DeedShape } },
-    { name: 'unanswered', shape: { kind: 'set', of: RequestShape } },
+    { name: 'at', source: 'cluster', shape: ClusterStateShape },
+    { name: 'done', shape: { kind: 'list', of: StepCommandShape } },
+    { name: 'unanswered', shape: { kind: 'set', of: FencingRequestShape } },
     { name: 'failed', shape: { kind: 'set', of: DefectShape } },
     { name: 'reloadsDue', shape: { kind: 'set', of: { kind: 'text' } } },
   ],
 }
 
 const Plan$ = maker<Plan>('steps', 'survey')
-const Releases$ = maker<Deed>('kind', 'host')
-const Round$ = maker<Round>('at', 'done', 'unanswered', 'failed', 'reloadsDue')
-const Request$ = maker<Request>('host', 'on')
+const ShutDownNode$ = maker<StepCommand>('kind', 'host')
+const TransitionResult$ = maker<TransitionResult>('at', 'done', 'unanswered', 'failed', 'reloadsDue')
+const FencingRequest$ = maker<FencingRequest>('host', 'on')
 const Defect$ = maker<Defect>('name', 'host', 'task')
-const Copy$ = maker<Copy>('name', 'host')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const ResourceOnNode$ = maker<ResourceOnNode>('name', 'host')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const defaultPromotionScore: number = 5
@@ -157,7 +160,7 @@ export function planOf(cib: Cib): Plan {
   )
 }
 
-export function planWith(steps: SortedMap<number, Step>, work: Work_): Plan {
+export function planWith(steps: SortedMap<number, Step>, work: SchedulerState): Plan {
   const quiescent = steps.values.every(s => !changesState(s.deed))
   return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(work, quiescent) })
 }
@@ -183,15 +186,15 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
  * changed to record that.
  */
-export function withGuestFencing(work: Work_, id: number, step: Step): Step {
+export function withGuestFencing(work: SchedulerState, id: number, step: Step): Step {
   const action = itemAt(work.actions, id, '68:16')
   return action.task === 'Fence' && action.pseudo
-    ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
+    ? alter(step, { deed: ShutDownNode$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
 /** Whether an action changes the state of the cluster. */
-export function changesState(action: Deed): boolean {
+export function changesState(action: StepCommand): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
     const { job } = action
@@ -211,11 +214,11 @@ export function maxTransitions(cib: Cib): number {
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
  * for it. Unfencing fails only if, in addition, some device is unresponsive.
  */
-export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
-  let result: Round = Round$({
+export function executePlan(given2: ClusterState, plan: Plan, fencer: Fencer): TransitionResult {
+  let result: TransitionResult = TransitionResult$({
     at: given2,
-    done: List.of<Deed>(),
-    unanswered: emptySet<Request>(),
+    done: List.of<StepCommand>(),
+    unanswered: emptySet<FencingRequest>(),
     failed: emptySet<Defect>(),
     reloadsDue: emptySet<string>(),
   })
@@ -232,7 +235,10 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
           if (!confirms(fencer, result.at, h) && (fenceAction !== 'on' || size(result.at.silent) !== 0)) {
             stuck = union(stuck, setOf<number>([id]))
             result = alter(result, {
-              unanswered: union(result.unanswered, setOf<Request>([Request$({ host: h, on: fenceAction === 'on' })])),
+              unanswered: union(
+                result.unanswered,
+                setOf<FencingRequest>([FencingRequest$({ host: h, on: fenceAction === 'on' })]),
+              ),
             })
             break matched
           }
@@ -264,8 +270,8 @@ export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>)
 }
 
 /** Executes one action, and records its result. */
-export function applyAction(result: Round, action: Deed, survey: Survey): Round {
-  let result2: Round = result
+export function applyAction(result: TransitionResult, action: StepCommand, survey: Survey): TransitionResult {
+  let result2: TransitionResult = result
   result2 = alter(result2, { done: append(result2.done, action) })
   const cluster = result2.at
   if (action.kind === 'Passes') {
@@ -334,22 +340,25 @@ export function taskOf(job: Job): string {
 }
 
 /** The instances that were stopped or demoted. A live migration does not count as an interruption. */
-export function interrupted(done2: List<Deed>): SortedSet<Copy> {
-  let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
-  let migrated: SortedSet<Copy> = emptySet<Copy>()
+export function interrupted(done2: List<StepCommand>): SortedSet<ResourceOnNode> {
+  let stoppedOrDemoted: SortedSet<ResourceOnNode> = emptySet<ResourceOnNode>()
+  let migrated: SortedSet<ResourceOnNode> = emptySet<ResourceOnNode>()
   for (const action of done2.items) {
     matched: {
       if (action.kind === 'Runs') {
         const { host: h, job } = action
         if (job.task === taskStop || job.task === taskDemote) {
-          stoppedOrDemoted = union(stoppedOrDemoted, setOf<Copy>([Copy$({ name: job.name, host: h })]))
+          stoppedOrDemoted = union(
+            stoppedOrDemoted,
+            setOf<ResourceOnNode>([ResourceOnNode$({ name: job.name, host: h })]),
+          )
           break matched
         }
       }
       if (action.kind === 'Runs') {
         const { host: h2, job: job2 } = action
         if (job2.task === taskMigrateTo) {
-          migrated = union(migrated, setOf<Copy>([Copy$({ name: job2.name, host: h2 })]))
+          migrated = union(migrated, setOf<ResourceOnNode>([ResourceOnNode$({ name: job2.name, host: h2 })]))
           break matched
         }
       }
@@ -363,18 +372,18 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
 }
 
 /** A node's operation history. */
-export function historyAt(cluster: Situation, h: number): Own {
+export function historyAt(cluster: ClusterState, h: number): NodeHistory {
   return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '187:74'))
 }
 
 /** Records a whole operation, from its beginning to its result. */
-export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
+export function withOperation(history: NodeHistory, job: Job, ending: AgentResult, fatal: boolean): NodeHistory {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /** Replaces a node's operation history. A remote or guest node is also marked as online. */
-export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
-  let cluster2: Situation = cluster
+export function storeHistory(cluster: ClusterState, h: number, history: NodeHistory): ClusterState {
+  let cluster2: ClusterState = cluster
   const node = itemAt(cluster2.cib.nodes, h, '195:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
@@ -393,7 +402,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
  * anonymous clones too.
  */
-export function withInstanceNumber(history: Own, job: Job): Job {
+export function withInstanceNumber(history: NodeHistory, job: Job): Job {
   if (job.number !== null) {
     return job
   }
@@ -406,8 +415,8 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
  */
-export function applyFencing(cluster: Situation, h: number): Situation {
-  let cluster2: Situation = cluster
+export function applyFencing(cluster: ClusterState, h: number): ClusterState {
+  let cluster2: ClusterState = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
   const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '214:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
@@ -426,8 +435,8 @@ export function applyFencing(cluster: Situation, h: number): Situation {
   return cluster2
 }
 
-export function applyUnfencing(cluster: Situation, h: number): Situation {
-  let cluster2: Situation = cluster
+export function applyUnfencing(cluster: ClusterState, h: number): ClusterState {
+  let cluster2: ClusterState = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
@@ -446,11 +455,16 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 }
 
 /** Records a successful operation, with its effects on remote nodes and promotion scores. */
-export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
+export function applySuccess(given2: ClusterState, h: number, job: Job, survey: Survey): ClusterState {
   const history = historyAt(given2, h)
   const found = isProbe(job) &&
     history.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
-  const ending = Ending$({ status: statusDone, code: found ? exitOk : job.expected, at: given2.cib.now, reason: '' })
+  const ending = AgentResult$({
+    status: statusDone,
+    code: found ? exitOk : job.expected,
+    at: given2.cib.now,
+    reason: '',
+  })
   const cluster = storeHistory(given2, h, withOperation(keepingReload(history, job), job, ending, true))
   if (job.task === taskStop) {
     return withdrawPromotionScore(cluster, h, job)
@@ -480,7 +494,7 @@ export function isReloadDue(history: History): boolean {
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
  */
-export function keepingReload(own: Own, job: Job): Own {
+export function keepingReload(own: NodeHistory, job: Job): NodeHistory {
   const history = historyOf(own, job)
   if (job.task !== taskDemote || !history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')) {
     return own
@@ -489,8 +503,8 @@ export function keepingReload(own: Own, job: Job): Own {
 }
 
 /** Marks the remote node of this name as online. */
-export function connectRemote(cluster: Situation, name2: string): Situation {
-  let cluster2: Situation = cluster
+export function connectRemote(cluster: ClusterState, name2: string): ClusterState {
+  let cluster2: ClusterState = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     const node = itemAt(cluster2.cib.nodes, h, '265:16')
     if (node.name === name2) {
@@ -510,8 +524,8 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 }
 
 /** Removes the promotion score of an instance that stops. A negative or permanent score remains. */
-export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
-  let cluster2: Situation = cluster
+export function withdrawPromotionScore(cluster: ClusterState, h: number, job: Job): ClusterState {
+  let cluster2: ClusterState = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
@@ -538,8 +552,8 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
  */
-export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
-  let cluster2: Situation = cluster
+export function setPromotionScore(cluster: ClusterState, h: number, job: Job): ClusterState {
+  let cluster2: ClusterState = cluster
   let score: number = defaultPromotionScore
   for (const node of cluster2.cib.nodes.items) {
     score = min(
@@ -580,13 +594,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
  */
-export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
+export function applyFailure(cluster: ClusterState, h: number, job: Job, survey: Survey): ClusterState {
   const fatal = job.task === taskStop ||
     boolValue(merged(cluster.cib.settings, emptyContext), 'start-failure-is-fatal', true)
   const history = withOperation(
     historyAt(cluster, h),
     job,
-    Ending$({ status: statusDone, code: exitError, at: cluster.cib.now, reason: '' }),
+    AgentResult$({ status: statusDone, code: exitError, at: cluster.cib.now, reason: '' }),
     fatal,
   )
   return storeHistory(
@@ -598,8 +612,16 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
   )
 }
 
-export function withFailCount(history: Own, name2: string, count: number): Own {
+export function withFailCount(history: NodeHistory, name2: string, count: number): NodeHistory {
   return alter(history, {
-    failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),
+    failures: new List<FailCountEntry>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),
   })
 }
+
+// The serialised names, for programs that import them.
+export type Copy = ResourceOnNode
+export const CopyShape = ResourceOnNodeShape
+export type Request = FencingRequest
+export const RequestShape = FencingRequestShape
+export type Round = TransitionResult
+export const RoundShape = TransitionResultShape

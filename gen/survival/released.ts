@@ -3,11 +3,11 @@
 import { $delegated } from '../../src/core/delegation.ts'
 import { alter, keepKeys, keysOf } from '../../src/core/ops.ts'
 import { idleInput, planTransition } from '../cluster/planner.ts'
-import { type Deed, isOfPromotable, startsBesidePromoted } from '../cluster/steps.ts'
+import { type StepCommand, isOfPromotable, startsBesidePromoted } from '../cluster/steps.ts'
 import type { Cib } from '../policy/cib.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 import { plansAgain } from '../survival/dry-run.ts'
-import type { Plan, Round } from '../survival/reaction.ts'
+import type { Plan, TransitionResult } from '../survival/reaction.ts'
 
 /**
  * Released names of `survival/reaction` that Muster itself does not use. They ask the planner, as `survival/dry-run` does.
@@ -23,7 +23,7 @@ export function firstPartOf(plan: Plan, cib: Cib): Plan {
   })
 }
 
-export function causesTransition(before2: Cib, result: Round): boolean {
+export function causesTransition(before2: Cib, result: TransitionResult): boolean {
   return plansAgain(
     $delegated('cluster/planner.planTransition', planTransition, idleInput(before2)).replans,
     alter(result.at, { cib: before2 }),
@@ -31,6 +31,6 @@ export function causesTransition(before2: Cib, result: Round): boolean {
   )
 }
 
-export function leavesRoleVacant(start: Deed, work: Work_): boolean {
+export function leavesRoleVacant(start: StepCommand, work: SchedulerState): boolean {
   return isOfPromotable(start, work) && !startsBesidePromoted(start, work)
 }

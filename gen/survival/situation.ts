@@ -6,7 +6,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { type Cib, CibShape, type NodeEntry } from '../policy/cib.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
-import { type Block, type Value, emptyContext, merged, textValue } from '../policy/values.ts'
+import { type NameValueSet, type Value, emptyContext, merged, textValue } from '../policy/values.ts'
 import { type Voting, VotingShape, defaultVoting, isQuorate, settleVoting } from '../survival/quorum.ts'
 
 /**
@@ -22,17 +22,17 @@ export type Defect = Rec & { readonly name: string; readonly host: number; reado
 /**
  * One state of the search. Here and in the other files, a node (`host`, `h`) is an index into the CIB's list of nodes.
  */
-export type Situation = Rec & {
+export type ClusterState = Rec & {
   readonly cib: Cib
   readonly voting: Voting | null
   readonly defects: SortedSet<Defect>
-  readonly silent: SortedSet<string>
-  readonly away: SortedSet<number>
+  /** unresponsive */ readonly silent: SortedSet<string>
+  /** lostNodes */ readonly away: SortedSet<number>
   readonly permanentlyScored: SortedSet<string>
   readonly standby: SortedSet<number>
   readonly maintenance: SortedSet<number>
   readonly revoked: SortedSet<string>
-  readonly outvoted: boolean
+  /** quorumLost */ readonly outvoted: boolean
 }
 
 export const DefectShape: RecordShape = {
@@ -46,26 +46,27 @@ export const DefectShape: RecordShape = {
   ],
 }
 
-export const SituationShape: RecordShape = {
+export const ClusterStateShape: RecordShape = {
   kind: 'record',
   name: 'Situation',
+  source: 'ClusterState',
   tag: false,
   fields: [
     { name: 'cib', shape: CibShape },
     { name: 'voting', shape: { kind: 'option', of: VotingShape } },
     { name: 'defects', shape: { kind: 'set', of: DefectShape } },
-    { name: 'silent', shape: { kind: 'set', of: { kind: 'text' } } },
-    { name: 'away', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'silent', source: 'unresponsive', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'away', source: 'lostNodes', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'permanentlyScored', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'standby', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'maintenance', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'revoked', shape: { kind: 'set', of: { kind: 'text' } } },
-    { name: 'outvoted', shape: { kind: 'bool' } },
+    { name: 'outvoted', source: 'quorumLost', shape: { kind: 'bool' } },
   ],
 }
 
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
-const Situation$ = maker<Situation>(
+const ClusterState$ = maker<ClusterState>(
   'cib',
   'voting',
   'defects',
@@ -81,8 +82,8 @@ const Situation$ = maker<Situation>(
 /** The attribute value "1", which also counts as true. */
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-export function stateWithoutFaults(cib: Cib): Situation {
-  return Situation$({
+export function stateWithoutFaults(cib: Cib): ClusterState {
+  return ClusterState$({
     cib,
     voting: null,
     defects: emptySet<Defect>(),
@@ -120,8 +121,8 @@ export function isUp(node: NodeEntry): boolean {
 }
 
 /** Recomputes quorum and the DC after a membership change. */
-export function updateQuorumAndDc(cluster: Situation): Situation {
-  let cluster2: Situation = cluster
+export function updateQuorumAndDc(cluster: ClusterState): ClusterState {
+  let cluster2: ClusterState = cluster
   const up = members(cluster2.cib)
   const voting = cluster2.voting ?? defaultVoting(ringNodes(cluster2.cib))
   if (cluster2.voting !== null) {
@@ -163,8 +164,8 @@ export function booleanValue(truth: boolean): Value {
   return Value$({ text: truth ? 'true' : 'false', truth, score: null, ms: null, number: null, thousandths: null })
 }
 
-export function withoutAttributes(blocks: List<Block>, names: SortedSet<string>): List<Block> {
-  return new List<Block>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
+export function withoutAttributes(blocks: List<NameValueSet>, names: SortedSet<string>): List<NameValueSet> {
+  return new List<NameValueSet>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
 }
 
 /**
@@ -189,3 +190,7 @@ export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): 
   }
   return node
 }
+
+// The serialised names, for programs that import them.
+export type Situation = ClusterState
+export const SituationShape = ClusterStateShape

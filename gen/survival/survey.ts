@@ -19,11 +19,19 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { taskMonitor } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
-import { type Host, type Replica, type Resource, type Work_, available, promoted, topOf } from '../policy/state.ts'
+import {
+  type Replica,
+  type Resource,
+  type SchedulerNode,
+  type SchedulerState,
+  available,
+  promoted,
+  topOf,
+} from '../policy/state.ts'
 import { failureTimeoutOf } from '../policy/unpack/failures.ts'
 import { lacksFenceDevice } from '../policy/unpack/options.ts'
 import { textValue } from '../policy/values.ts'
-import { type Goal, type Lack, LackShape, outagesOf } from '../survival/lacks.ts'
+import { type Goal, type Outage, OutageShape, outagesOf } from '../survival/lacks.ts'
 
 /**
  * The summary of a scheduler run: where each resource is active, and which resources are not running. `muster check CIB.xml` stores
@@ -44,9 +52,9 @@ export type Service = Rec & {
   readonly critical: boolean
   readonly threshold: number
   readonly expires: boolean
-  readonly remembers: boolean
+  /** failuresMatter */ readonly remembers: boolean
   readonly hosts: SortedSet<number>
-  readonly leaders: SortedSet<number>
+  /** promotedHosts */ readonly leaders: SortedSet<number>
 }
 
 /**
@@ -56,7 +64,7 @@ export type Service = Rec & {
 export type Survey = Rec & {
   readonly services: SortedMap<string, Service>
   readonly available: SortedSet<number>
-  readonly lacks: List<Lack>
+  /** outages */ readonly lacks: List<Outage>
 }
 
 export const ServiceShape: RecordShape = {
@@ -73,9 +81,9 @@ export const ServiceShape: RecordShape = {
     { name: 'critical', shape: { kind: 'bool' } },
     { name: 'threshold', shape: { kind: 'int' } },
     { name: 'expires', shape: { kind: 'bool' } },
-    { name: 'remembers', shape: { kind: 'bool' } },
+    { name: 'remembers', source: 'failuresMatter', shape: { kind: 'bool' } },
     { name: 'hosts', shape: { kind: 'set', of: { kind: 'int' } } },
-    { name: 'leaders', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'leaders', source: 'promotedHosts', shape: { kind: 'set', of: { kind: 'int' } } },
   ],
 }
 
@@ -86,7 +94,7 @@ export const SurveyShape: RecordShape = {
   fields: [
     { name: 'services', shape: { kind: 'map', key: { kind: 'text' }, of: ServiceShape } },
     { name: 'available', shape: { kind: 'set', of: { kind: 'int' } } },
-    { name: 'lacks', shape: { kind: 'list', of: LackShape } },
+    { name: 'lacks', source: 'outages', shape: { kind: 'list', of: OutageShape } },
   ],
 }
 
@@ -107,7 +115,7 @@ const Service$ = maker<Service>(
 )
 const Goal$ = maker<Goal>('name', 'leads')
 
-export function surveyOf(work: Work_, quiescent: boolean): Survey {
+export function surveyOf(work: SchedulerState, quiescent: boolean): Survey {
   const services = servicesOf(work)
   return Survey$({
     services,
@@ -118,11 +126,11 @@ export function surveyOf(work: Work_, quiescent: boolean): Survey {
     ),
     lacks: quiescent && !lacksFenceDevice(work.options) && size(work.hosts) !== 0
       ? outagesOf(work, missingGoals(work, services))
-      : List.of<Lack>(),
+      : List.of<Outage>(),
   })
 }
 
-export function servicesOf(work: Work_): SortedMap<string, Service> {
+export function servicesOf(work: SchedulerState): SortedMap<string, Service> {
   let all: SortedMap<string, Service> = emptyMap<string, Service>()
   for (const r of indices(work.resources).items) {
     const resource = itemAt(work.resources, r, '52:20')
@@ -156,7 +164,7 @@ export function migrationDuplicates(resource: Resource): SortedSet<number> {
   return toSet(resource.dangling)
 }
 
-export function serviceOf(work: Work_, r: number): Service {
+export function serviceOf(work: SchedulerState, r: number): Service {
   const resource = itemAt(work.resources, r, '73:18')
   const top = itemAt(work.resources, topOf(work, r), '74:13')
   const threshold: number = resource.threshold < infinity ? resource.threshold : 0
@@ -180,7 +188,7 @@ export function serviceOf(work: Work_, r: number): Service {
 }
 
 /** The goals that are not met, each with the first instance of its primitive. */
-export function missingGoals(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
+export function missingGoals(work: SchedulerState, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
       pairs(services).filter(([name2, s]) => (size(s.hosts) === 0 || isStuck(work, s)) && !isSpare(work, s)).map(
@@ -196,7 +204,7 @@ export function missingGoals(work: Work_, services: SortedMap<string, Service>):
 }
 
 /** Whether the resource has failed and is blocked, so that the cluster may not recover it. */
-export function isStuck(work: Work_, service: Service): boolean {
+export function isStuck(work: SchedulerState, service: Service): boolean {
   const resource = itemAt(work.resources, service.instance, '109:18')
   return resource.blocked &&
     !service.cloned &&
@@ -209,7 +217,7 @@ export function isStuck(work: Work_, service: Service): boolean {
  * Whether this resource of a bundle may be inactive without counting as an outage. One running container is enough for a bundle, and
  * only the primitive inside it, which is cloned, must then run too. If no container runs, only the first one counts as an outage.
  */
-export function isSpare(work: Work_, service: Service): boolean {
+export function isSpare(work: SchedulerState, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
     itemAt(work.resources, service.instance, '119:33').bundle ?? service.instance,

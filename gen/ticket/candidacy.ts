@@ -21,15 +21,15 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { $hashes } from '../hashes.ts'
 import { type Bid, BidShape, type Offer } from '../ticket/bids.ts'
 import {
-  type Consult,
-  ConsultShape,
-  type Consulted,
-  ConsultedShape,
+  type CandidacyChanged,
+  CandidacyChangedShape,
+  type CheckEligibility,
+  CheckEligibilityShape,
+  type EligibilityChecked,
+  EligibilityCheckedShape,
   type Obstacle,
   type Renewing,
   RenewingShape,
-  type Standing,
-  StandingShape,
 } from '../ticket/messages.ts'
 
 /**
@@ -188,8 +188,8 @@ const SurveyCluster$ = maker<SurveyCluster>('kind')
 const KillHandler$ = maker<KillHandler>('kind')
 const NoQuorum$ = maker<Obstacle>('kind')
 const HandlerFailed$ = maker<Obstacle>('kind')
-const Standing$ = maker<Standing>('kind', 'offer', 'value', 'willing', 'principal', 'obstacle')
-const Consulted$ = maker<Consulted>('kind', 'obstacle', 'available')
+const CandidacyChanged$ = maker<CandidacyChanged>('kind', 'offer', 'value', 'willing', 'principal', 'obstacle')
+const EligibilityChecked$ = maker<EligibilityChecked>('kind', 'obstacle', 'available')
 const RunHandler$ = maker<RunHandler>('kind', 'run')
 const Bid$ = maker<Bid>('value', 'failback')
 const NoBid$ = maker<Obstacle>('kind')
@@ -328,7 +328,7 @@ function react(name: string): Reaction<CandidacyWork> {
     .with('SetAttribute', () => (x, { body }) => onSetAttribute(x, body as SetAttribute))
     .with('PartitionIs', () => (x, { body }) => onPartitionIs(x, body as PartitionIs))
     .with('report', () => x => onReport(x))
-    .with('Consult', () => (x, { body }) => onConsult(x, body as Consult))
+    .with('Consult', () => (x, { body }) => onCheckEligibility(x, body as CheckEligibility))
     .with('Renewing', () => x => onRenewing(x))
     .with('probe', () => x => onProbe(x))
     .with('HandlerEnded', () => (x, { body }) => onHandlerEnded(x, body as HandlerEnded))
@@ -388,7 +388,7 @@ function onReport(x: CandidacyWork): void {
 }
 
 /** A site without a cluster must not win an election, whether it bids or not: the service would run nowhere. */
-function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
+function onCheckEligibility(x: CandidacyWork, { byOperator }: CheckEligibility): void {
   const { config, state } = x
   state.surveying = x.wrote(
     25,
@@ -431,7 +431,7 @@ function onRecent(x: CandidacyWork): void {
 
 function publish(x: CandidacyWork): void {
   const { state } = x
-  x.emit(Standing$({
+  x.emit(CandidacyChanged$({
     kind: 'Standing',
     offer: offer(x),
     value: bidValue(x),
@@ -471,7 +471,7 @@ function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
 function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
   if (x.asked(8, obstacle(x, byOperator) !== null || !config.handler)) {
-    x.emit(Consulted$({ kind: 'Consulted', obstacle: obstacle(x, byOperator), available: isAvailable(x) }))
+    x.emit(EligibilityChecked$({ kind: 'Consulted', obstacle: obstacle(x, byOperator), available: isAvailable(x) }))
   } else if (x.asked(9, has(state.armed, recent) && !byOperator)) {
     answer(x)
   } else {
@@ -482,7 +482,7 @@ function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
 
 function answer(x: CandidacyWork): void {
   const { state } = x
-  x.emit(Consulted$({
+  x.emit(EligibilityChecked$({
     kind: 'Consulted',
     obstacle: state.passed ?? false ? null : HandlerFailed$({ kind: 'HandlerFailed' }),
     available: true,
@@ -651,8 +651,8 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
 }
 
 export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
-  hears: Restore | SetBid | SetAttribute | PartitionIs | Consult | Renewing | HandlerEnded,
-  emits: Standing | Consulted | RunHandler | SurveyCluster | KillHandler,
+  hears: Restore | SetBid | SetAttribute | PartitionIs | CheckEligibility | Renewing | HandlerEnded,
+  emits: CandidacyChanged | EligibilityChecked | RunHandler | SurveyCluster | KillHandler,
   messages: never,
 }> = {
   kind: 'machine',
@@ -674,12 +674,12 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
     SetBidShape,
     SetAttributeShape,
     PartitionIsShape,
-    ConsultShape,
+    CheckEligibilityShape,
     RenewingShape,
     HandlerEndedShape,
   ],
   sends: [],
-  emits: [StandingShape, ConsultedShape, RunHandlerShape, SurveyClusterShape, KillHandlerShape],
+  emits: [CandidacyChangedShape, EligibilityCheckedShape, RunHandlerShape, SurveyClusterShape, KillHandlerShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -54,21 +54,26 @@ const { delay, int, min, unmatched, valueAt } = partialOps(file)
 /**
  * A command that has not completed. `owners` are the sites that may own the ticket, and `timeouts` counts the unanswered requests.
  */
-export type Errand = Rec & { readonly owners: SortedSet<NodeId>; readonly term: number; readonly silences: number }
+export type PendingCommand = Rec & {
+  readonly owners: SortedSet<NodeId>
+  readonly term: number
+  /** timeouts */ readonly silences: number
+}
 
-export const ErrandShape: RecordShape = {
+export const PendingCommandShape: RecordShape = {
   kind: 'record',
   name: 'Errand',
+  source: 'PendingCommand',
   tag: false,
   fields: [
     { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'term', shape: { kind: 'int' } },
-    { name: 'silences', shape: { kind: 'int' } },
+    { name: 'silences', source: 'timeouts', shape: { kind: 'int' } },
   ],
 }
 
 const poll$ = maker<Poll>('kind', 'command')
-const Errand$ = maker<Errand>('owners', 'term', 'silences')
+const PendingCommand$ = maker<PendingCommand>('owners', 'term', 'silences')
 const Redirect$ = maker<Result>('kind', 'owner')
 const Answered$ = maker<Answered>('kind', 'result')
 const NoTaker$ = maker<Obstacle>('kind')
@@ -86,7 +91,7 @@ export interface ForwarderConfig {
 }
 
 export interface ForwarderState {
-  readonly errands: SortedMap<Command, Errand>
+  /** outstanding */ readonly errands: SortedMap<Command, PendingCommand>
   readonly armed: SortedSet<Named>
 }
 
@@ -100,7 +105,7 @@ const poll = (command: Command): Poll => poll$({ kind: 'poll', command })
 /** The state before `start`. */
 function fresh(): ForwarderState {
   return {
-    errands: emptyMap<Command, Errand>(),
+    errands: emptyMap<Command, PendingCommand>(),
     armed: emptySet(),
   }
 }
@@ -124,7 +129,7 @@ function react(name: string): Reaction<ForwarderWork> {
 }
 
 function onDelegate(x: ForwarderWork, { command, owners, term }: Delegate): void {
-  sendForward(x, command, Errand$({ owners, term, silences: 0 }))
+  sendForward(x, command, PendingCommand$({ owners, term, silences: 0 }))
 }
 
 function onPoll(x: ForwarderWork, { command }: Poll): void {
@@ -195,7 +200,7 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
   }
 }
 
-function sendForward(x: ForwarderWork, command: Command, pending: Errand): void {
+function sendForward(x: ForwarderWork, command: Command, pending: PendingCommand): void {
   const { config, state } = x
   state.errands = x.wrote(0, put(state.errands, command, pending))
   x.send(Forward$({ kind: 'Forward', command, term: pending.term }), pending.owners)
@@ -235,7 +240,12 @@ const sites: readonly Site[] = [
 
 const rules: Rules<ForwarderConfig, ForwarderState> = {
   state: [
-    { name: 'errands', shape: { kind: 'map', key: CommandShape, of: ErrandShape }, durable: false },
+    {
+      name: 'errands',
+      source: 'outstanding',
+      shape: { kind: 'map', key: CommandShape, of: PendingCommandShape },
+      durable: false,
+    },
   ],
   fresh,
   react,
@@ -266,3 +276,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Errand = PendingCommand
+export const ErrandShape = PendingCommandShape

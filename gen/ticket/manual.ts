@@ -26,16 +26,18 @@ import {
   AnsweredShape,
   type AskStatus,
   AskStatusShape,
-  type Consult,
-  ConsultShape,
-  type Consulted,
-  ConsultedShape,
+  type CandidacyChanged,
+  CandidacyChangedShape,
+  type CheckEligibility,
+  CheckEligibilityShape,
   type Declined,
   DeclinedShape,
   type Delegate,
   DelegateShape,
   type DrainTicket,
   DrainTicketShape,
+  type EligibilityChecked,
+  EligibilityCheckedShape,
   type Forward,
   ForwardShape,
   type Forwarded,
@@ -70,8 +72,6 @@ import {
   ShutDownShape,
   type SiteReported,
   SiteReportedShape,
-  type Standing,
-  StandingShape,
   type Update,
   UpdateShape,
   type WriteTicket,
@@ -103,7 +103,7 @@ export const SeveralOwnersShape: RecordShape = {
   fields: [{ name: 'owners', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-const again$ = maker<Named>('kind')
+const retryTimeout$ = maker<Named>('kind')
 const renew$ = maker<Named>('kind')
 const silence$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
@@ -118,7 +118,7 @@ const Success$ = maker<Result>('kind')
 const Overgrant$ = maker<Result>('kind')
 const NoQuorum$ = maker<Obstacle>('kind')
 const Declined$ = maker<Declined>('kind', 'obstacle')
-const Consult$ = maker<Consult>('kind', 'byOperator')
+const CheckEligibility$ = maker<CheckEligibility>('kind', 'byOperator')
 const Revoking$ = maker<Result>('kind')
 const Idle$ = maker<Result>('kind')
 const Delegate$ = maker<Delegate>('kind', 'command', 'owners', 'term')
@@ -170,7 +170,7 @@ type ManualTicketGiven = Given<ManualTicketConfig>
 type ManualTicketReading = Reading<ManualTicketConfig, ManualTicketState>
 type ManualTicketWork = Work<ManualTicketConfig, ManualTicketState>
 
-const again: Named = again$({ kind: 'again' })
+const retryTimeout: Named = retryTimeout$({ kind: 'again' })
 
 /** The owner sends heartbeats at least as often as boothd does. */
 const renew: Named = renew$({ kind: 'renew' })
@@ -216,7 +216,7 @@ function react(name: string): Reaction<ManualTicketWork> {
     .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
     .with('ShutDown', () => x => onShutDown(x))
     .with('renew', () => x => onRenew(x))
-    .with('again', () => x => onAgain(x))
+    .with('again', () => x => onRetryTimeout(x))
     .with('Ack', () => (x, { body, from }) => onAck(x, body as Ack, from))
     .with('Rejected', () => (x, { body, from }) => onRejected(x, body as Rejected, from))
     .with('AskStatus', () => (x, { from }) => onAskStatus(x, from))
@@ -226,8 +226,8 @@ function react(name: string): Reaction<ManualTicketWork> {
     .with('Update', () => (x, { body, from }) => onUpdate(x, body as Update, from))
     .with('Revoke', () => (x, { body, from }) => onRevoke(x, body as Revoke, from))
     .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
-    .with('Consulted', () => (x, { body }) => onConsulted(x, body as Consulted))
-    .with('Standing', () => (x, { body }) => onStanding(x, body as Standing))
+    .with('Consulted', () => (x, { body }) => onEligibilityChecked(x, body as EligibilityChecked))
+    .with('Standing', () => (x, { body }) => onCandidacyChanged(x, body as CandidacyChanged))
     .with('RevokeTicket', () => x => onRevokeTicket(x))
     .with('Forward', () => (x, { body, from }) => onForward(x, body as Forward, from))
     .with('SiteReported', () => (x, { body }) => onSiteReported(x, body as SiteReported))
@@ -273,7 +273,7 @@ function onRenew(x: ManualTicketWork): void {
   sendHeartbeat(x)
 }
 
-function onAgain(x: ManualTicketWork): void {
+function onRetryTimeout(x: ManualTicketWork): void {
   const { config, state } = x
   state.retry = x.wrote(26, int(state.retry + 1, '118:14'))
   if (x.asked(27, state.retry <= config.retries)) {
@@ -286,7 +286,7 @@ function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   if (!x.asked(28, state.asked === request)) return x.refuse(28) // no such acknowledgement is awaited
   state.acked = x.wrote(29, union(state.acked, setOf<NodeId>([peer])))
   if (x.asked(30, same(state.acked, others(x)))) {
-    x.cancel(again)
+    x.cancel(retryTimeout)
   }
 }
 
@@ -379,11 +379,11 @@ function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
   } else {
     state.consulting = x.wrote(44, true)
-    x.emit(Consult$({ kind: 'Consult', byOperator: true }))
+    x.emit(CheckEligibility$({ kind: 'Consult', byOperator: true }))
   }
 }
 
-function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
+function onEligibilityChecked(x: ManualTicketWork, { obstacle }: EligibilityChecked): void {
   const { state } = x
   if (!x.asked(45, state.consulting)) return x.refuse(45) // no grant waits
   state.consulting = x.wrote(46, false)
@@ -399,7 +399,7 @@ function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
  * Like boothd, an owner whose before-acquire-handler fails gives the ticket up. It does so whenever the site is no longer
  * `willing`.
  */
-function onStanding(x: ManualTicketWork, { willing, principal: actsForSite }: Standing): void {
+function onCandidacyChanged(x: ManualTicketWork, { willing, principal: actsForSite }: CandidacyChanged): void {
   const { state } = x
   const changed = actsForSite !== state.principal
   state.principal = x.wrote(47, actsForSite)
@@ -516,7 +516,7 @@ function sendRequest(x: ManualTicketWork): void {
       without(others(x), state.acked),
     )
   }
-  x.arm(again, config.timeout)
+  x.arm(retryTimeout, config.timeout)
 }
 
 function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
@@ -681,7 +681,14 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
 }
 
 export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
-  hears: GrantFound | Resume | ShutDown | GrantTicket | Consulted | Standing | RevokeTicket | SiteReported,
+  hears: GrantFound
+    | Resume
+    | ShutDown
+    | GrantTicket
+    | EligibilityChecked
+    | CandidacyChanged
+    | RevokeTicket
+    | SiteReported,
   emits: WriteTicket
     | SeveralOwners
     | DrainTicket
@@ -690,7 +697,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
     | Renewing
     | Answered
     | Declined
-    | Consult
+    | CheckEligibility
     | Delegate,
   messages: Ack | Rejected | AskStatus | MyIndex | Heartbeat | Update | Revoke | Forward | Forwarded,
 }> = {
@@ -702,7 +709,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   phases: [],
   state: rules.state,
   timers: [
-    { kind: 'record', name: 'again', tag: true, fields: [] },
+    { kind: 'record', name: 'again', source: 'retryTimeout', tag: true, fields: [] },
     { kind: 'record', name: 'renew', tag: true, fields: [] },
     { kind: 'record', name: 'silence', tag: true, fields: [] },
   ],
@@ -721,8 +728,8 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
     ResumeShape,
     ShutDownShape,
     GrantTicketShape,
-    ConsultedShape,
-    StandingShape,
+    EligibilityCheckedShape,
+    CandidacyChangedShape,
     RevokeTicketShape,
     SiteReportedShape,
   ],
@@ -736,7 +743,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
     RenewingShape,
     AnsweredShape,
     DeclinedShape,
-    ConsultShape,
+    CheckEligibilityShape,
     DelegateShape,
   ],
   sites,

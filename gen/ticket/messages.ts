@@ -24,7 +24,7 @@ export type Request = 'OfHeartbeat' | 'OfUpdate' | 'OfRevoke'
 export type Refusal = 'TermOutdated' | 'TermStillValid' | 'YouOutdated'
 
 /** The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket. */
-export type Keeping = 'Booth' | 'Registry'
+export type Protocol = 'Booth' | 'Registry'
 
 /**
  * The answer to an operator. `More`: the request is accepted, and a result follows. `Pending`: the election is won, but another site
@@ -216,7 +216,7 @@ export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; r
  * From `Candidacy`: the site's offer and the value of its bid. An owner that is not `willing` releases the ticket. If the member is
  * not `principal`, another partition may act for this site. `obstacle` is shown to operators.
  */
-export type Standing = Rec & {
+export type CandidacyChanged = Rec & {
   readonly kind: 'Standing'
   readonly offer: Offer | null
   readonly value: number
@@ -226,12 +226,12 @@ export type Standing = Rec & {
 }
 
 /** Asks `Candidacy` whether this site may stand for election. `byOperator` is true for an operator's grant. */
-export type Consult = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
+export type CheckEligibility = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
 
 /**
  * The answer of `Candidacy`. `available`: the cluster of this site answers and could run resources, regardless of other obstacles.
  */
-export type Consulted = Rec & {
+export type EligibilityChecked = Rec & {
   readonly kind: 'Consulted'
   readonly obstacle: Obstacle | null
   readonly available: boolean
@@ -275,9 +275,10 @@ export const RefusalShape: EnumShape = {
   ],
 }
 
-export const KeepingShape: EnumShape = {
+export const ProtocolShape: EnumShape = {
   kind: 'enum',
   name: 'Keeping',
+  source: 'Protocol',
   cases: [{ name: 'Booth', fields: [] }, { name: 'Registry', fields: [] }],
 }
 
@@ -534,9 +535,10 @@ export const ElectedShape: RecordShape = {
   fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'voters', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-export const StandingShape: RecordShape = {
+export const CandidacyChangedShape: RecordShape = {
   kind: 'record',
   name: 'Standing',
+  source: 'CandidacyChanged',
   tag: true,
   fields: [
     { name: 'offer', shape: { kind: 'option', of: OfferShape } },
@@ -547,16 +549,18 @@ export const StandingShape: RecordShape = {
   ],
 }
 
-export const ConsultShape: RecordShape = {
+export const CheckEligibilityShape: RecordShape = {
   kind: 'record',
   name: 'Consult',
+  source: 'CheckEligibility',
   tag: true,
   fields: [{ name: 'byOperator', shape: { kind: 'bool' } }],
 }
 
-export const ConsultedShape: RecordShape = {
+export const EligibilityCheckedShape: RecordShape = {
   kind: 'record',
   name: 'Consulted',
+  source: 'EligibilityChecked',
   tag: true,
   fields: [
     { name: 'obstacle', shape: { kind: 'option', of: ObstacleShape } },
@@ -576,3 +580,13 @@ export const DelegateShape: RecordShape = {
     { name: 'term', shape: { kind: 'int' } },
   ],
 }
+
+// The serialised names, for programs that import them.
+export type Keeping = Protocol
+export const KeepingShape = ProtocolShape
+export type Standing = CandidacyChanged
+export const StandingShape = CandidacyChangedShape
+export type Consult = CheckEligibility
+export const ConsultShape = CheckEligibilityShape
+export type Consulted = EligibilityChecked
+export const ConsultedShape = EligibilityCheckedShape

@@ -5,7 +5,7 @@ import { pairs, size, toSet, valuesOf } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, maker, setOf } from '../../src/core/value.ts'
 import type { Cib, NodeEntry } from '../policy/cib.ts'
-import { type Work_, promoted } from '../policy/state.ts'
+import { type SchedulerState, promoted } from '../policy/state.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import type { Partition } from '../ticket/candidacy.ts'
 
@@ -42,13 +42,13 @@ export function isMember(node: NodeEntry): boolean {
  * Whether all resources that depend on the ticket are known to be inactive. A resource may be active on a node that is unclean, or
  * that is offline for a partition without quorum.
  */
-export function dependentsStopped(work: Work_, ticket: string): boolean {
+export function dependentsStopped(work: SchedulerState, ticket: string): boolean {
   const unseen = work.hosts.items.some(host => host.unclean || !work.options.quorate && !host.online)
   return !work.tickets.items.some(t => t.ticket === ticket && (unseen || hasRole(work, t.resource, t.role)))
 }
 
 /** After a failed demote the role is unknown, so a failed resource counts as promoted. */
-export function hasRole(work: Work_, r: number, role: number): boolean {
+export function hasRole(work: SchedulerState, r: number, role: number): boolean {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '33:18')

@@ -60,11 +60,11 @@ import {
   AnsweredShape,
   type AskStatus,
   AskStatusShape,
+  type CandidacyChanged,
+  CandidacyChangedShape,
+  type CheckEligibility,
+  CheckEligibilityShape,
   type Command,
-  type Consult,
-  ConsultShape,
-  type Consulted,
-  ConsultedShape,
   type Declined,
   DeclinedShape,
   type Delegate,
@@ -73,6 +73,8 @@ import {
   DrainTicketShape,
   type Elected,
   ElectedShape,
+  type EligibilityChecked,
+  EligibilityCheckedShape,
   type Forward,
   ForwardShape,
   type Forwarded,
@@ -85,14 +87,14 @@ import {
   HandedOverShape,
   type Heartbeat,
   HeartbeatShape,
-  type Keeping,
-  KeepingShape,
   type MayExit,
   MayExitShape,
   type MyIndex,
   MyIndexShape,
   type Obstacle,
   type Progress,
+  type Protocol,
+  ProtocolShape,
   type Reason,
   ReasonShape,
   type Refusal,
@@ -122,8 +124,6 @@ import {
   type SiteStatus,
   type SiteUnavailable,
   SiteUnavailableShape,
-  type Standing,
-  StandingShape,
   type Update,
   UpdateShape,
   type VoteFor,
@@ -185,15 +185,15 @@ const { delay, div, int, max, mod, unmatched, valueAt } = partialOps(file)
 
 const expires$ = maker<Named>('kind')
 const lost$ = maker<Named>('kind')
-const again$ = maker<Named>('kind')
+const retryTimeout$ = maker<Named>('kind')
 const delay$ = maker<Named>('kind')
 const renew$ = maker<Named>('kind')
 const commit$ = maker<Named>('kind')
 const stopping$ = maker<Named>('kind')
-const pledge$ = maker<Named>('kind')
+const pendingLease$ = maker<Named>('kind')
 const hold$ = maker<Named>('kind')
 const grace$ = maker<Named>('kind')
-const amnesia$ = maker<Named>('kind')
+const restartWait$ = maker<Named>('kind')
 const inherited$ = maker<Named>('kind')
 const abstain$ = maker<Named>('kind')
 const announce$ = maker<Named>('kind')
@@ -226,7 +226,7 @@ const RevokeCompleted$ = maker<RevokeCompleted>('kind')
 const MayExit$ = maker<MayExit>('kind')
 const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor', 'awaited')
 const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
-const Consult$ = maker<Consult>('kind', 'byOperator')
+const CheckEligibility$ = maker<CheckEligibility>('kind', 'byOperator')
 const RequestVote$ = maker<RequestVote>('kind', 'term', 'reason', 'lastOwned')
 const Elected$ = maker<Elected>('kind', 'term', 'voters')
 const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
@@ -264,7 +264,7 @@ export interface TicketConfig {
   readonly timeout: number
   readonly retries: number
   readonly acquireAfter: number
-  readonly keeps: Keeping
+  /** protocol */ readonly keeps: Protocol
   /** For `Registry`: the rate of each clock is accurate to one part in `drift`. */
   readonly drift: number
   /** For `Registry`: heartbeat numbers wrap around at this value. */
@@ -356,14 +356,14 @@ export interface TicketState {
   /**
    * For `Registry`: the last term in which this member voted for another site or won. `votedCandidate` is the site that it chose.
    */
-  readonly spent: number
-  readonly spentOn: NodeId | null
+  /** votedTerm */ readonly spent: number
+  /** votedCandidate */ readonly spentOn: NodeId | null
   /** The term whose release is still being announced. */
   readonly released: number | null
   /**
    * The latest term for which the current lease was promised: a late message about an earlier one must not end it.
    */
-  readonly pledged: number
+  /** promisedTerm */ readonly pledged: number
   readonly votes: SortedMap<NodeId, NodeId>
   /** A majority acknowledged a heartbeat. */
   readonly confirmed: boolean
@@ -396,7 +396,7 @@ const expires: Named = expires$({ kind: 'expires' })
 const lost: Named = lost$({ kind: 'lost' })
 
 /** The election timeout, and the interval between retransmissions. */
-const again: Named = again$({ kind: 'again' })
+const retryTimeout: Named = retryTimeout$({ kind: 'again' })
 
 /** A random delay before an election, so that the sites do not all ask for votes at once. */
 const delayTimer: Named = delay$({ kind: 'delay' })
@@ -410,7 +410,7 @@ const commit: Named = commit$({ kind: 'commit' })
 const stopping: Named = stopping$({ kind: 'stopping' })
 
 /** The lease that the owner obtains if a majority acknowledges the current heartbeat. */
-const pledge: Named = pledge$({ kind: 'pledge' })
+const pendingLease: Named = pendingLease$({ kind: 'pledge' })
 
 /**
  * A former owner was part of its own majority, so it supports no other site until this timer fires or its resources have stopped.
@@ -421,7 +421,7 @@ const hold: Named = hold$({ kind: 'hold' })
 const grace: Named = grace$({ kind: 'grace' })
 
 /** When this timer fires, every lease that was promised before the start has ended. */
-const amnesia: Named = amnesia$({ kind: 'amnesia' })
+const restartWait: Named = restartWait$({ kind: 'amnesia' })
 
 /** The end of a grant from before the start. */
 const inherited: Named = inherited$({ kind: 'inherited' })
@@ -583,9 +583,9 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .with('ElectorateChanged', () => (x, { body }) => onElectorateChanged(x, body as ElectorateChanged))
     .with('CheckLease', () => x => onCheckLease(x))
     .with('start', () => x => onStart(x))
-    .with('amnesia', () => x => onAmnesia(x))
+    .with('amnesia', () => x => onRestartWait(x))
     .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
-    .with('Standing', () => (x, { body }) => onStanding(x, body as Standing))
+    .with('Standing', () => (x, { body }) => onCandidacyChanged(x, body as CandidacyChanged))
     .with('abstain', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Follower', () => x => onAbstain(x))
       .with('Init', 'Candidate', 'Leader', () => ignoring('it is decided'))
@@ -648,7 +648,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .with('Follower', () => x => onDelay(x))
       .with('Init', 'Candidate', 'Leader', () => ignoring('it is decided'))
       .exhaustive())
-    .with('Consulted', () => (x, { body }) => onConsulted(x, body as Consulted))
+    .with('Consulted', () => (x, { body }) => onEligibilityChecked(x, body as EligibilityChecked))
     .with('RequestVote', () => (x, { body, from }) => onRequestVote(x, body as RequestVote, from))
     .with('VoteFor', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Candidate', () => (x, { body, from }) => onVoteForInCandidate(x, body as VoteFor, from))
@@ -662,10 +662,10 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .exhaustive())
     .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
     .with('again', () => match<TicketPhase, Reaction<TicketWork>>(phase)
-      .with('Candidate', () => x => onAgainInCandidate(x))
-      .with('Init', () => x => onAgainInInit(x))
-      .with('Follower', () => x => onAgainInFollower(x))
-      .with('Leader', () => x => onAgainInLeader(x))
+      .with('Candidate', () => x => onRetryTimeoutInCandidate(x))
+      .with('Init', () => x => onRetryTimeoutInInit(x))
+      .with('Follower', () => x => onRetryTimeoutInFollower(x))
+      .with('Leader', () => x => onRetryTimeoutInLeader(x))
       .exhaustive())
     .otherwise(() => ignoring('not handled here'))
 }
@@ -736,7 +736,7 @@ function onStart(x: TicketWork): void {
   }
   state.promisedFor = x.wrote(191, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '236:37')))
   if (x.asked(192, isBlank(x))) {
-    x.arm(amnesia, delay(state.promisedFor, '237:20'))
+    x.arm(restartWait, delay(state.promisedFor, '237:20'))
   }
   if (x.asked(193, state.granted || isBlank(x) && config.reports)) {
     state.active = x.wrote(194, true)
@@ -760,13 +760,13 @@ function onStart(x: TicketWork): void {
     }
     x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '248:7'))
   } else {
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
     inquireLater(x)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-function onAmnesia(x: TicketWork): void {
+function onRestartWait(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(204, true)
 }
@@ -806,9 +806,9 @@ function onResume(
 }
 
 /** spec/ticket/bidding.mu */
-function onStanding(
+function onCandidacyChanged(
   x: TicketWork,
-  { offer: newOffer, value: bid, willing: isWilling, principal: actsForSite }: Standing,
+  { offer: newOffer, value: bid, willing: isWilling, principal: actsForSite }: CandidacyChanged,
 ): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
@@ -833,10 +833,10 @@ function onStanding(
     newOffer !== null && wouldTake(newOffer) && state.leader === null && !state.revoked,
   )) return x.refuse(228)
   state.vacant = x.wrote(229, true)
-  if (x.asked(230, state.phase === 'Init' && !has(state.armed, again))) {
-    x.arm(again, config.timeout)
+  if (x.asked(230, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
+    x.arm(retryTimeout, config.timeout)
   }
-  if (x.asked(231, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
+  if (x.asked(231, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:28:75', 0))
   }
 }
@@ -844,7 +844,7 @@ function onStanding(
 /** spec/ticket/bidding.mu */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(232, state.leader === null && !has(state.armed, again))) {
+  if (x.asked(232, state.leader === null && !has(state.armed, retryTimeout))) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:45:53', 0))
   }
 }
@@ -1042,7 +1042,7 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
     state.term = x.wrote(266, Math.max(state.term, theirs))
     state.committed = x.wrote(267, state.term)
     state.lastOwned = x.wrote(268, Math.max(state.lastOwned, theirs))
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   }
   if (!x.asked(269, state.phase !== 'Leader')) return x.refuse(269) // the next renewal replaces the grant
   state.active = x.wrote(270, true)
@@ -1100,7 +1100,7 @@ function onMyIndex(
   if (x.asked(276, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   }
   if (x.asked(
     277,
@@ -1108,7 +1108,7 @@ function onMyIndex(
   )) {
     state.vacant = x.wrote(278, true)
     skipTo(x, theirs)
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   }
   if (!x.asked(279, validFor > 0 && !isOver(x, theirs))) return x.refuse(279) // the peer knows of no current owner
   if (!x.asked(280, !has(state.armed, expires))) return x.refuse(280) // this member already knows of a lease
@@ -1212,7 +1212,7 @@ function onAck(
     291,
     request !== 'OfHeartbeat' ||
       !timesLeaseFromHeartbeat(x) ||
-      x.left('spec/ticket/lease.mu:93:69', pledge) > 0 && x.left('spec/ticket/lease.mu:93:97', expires) > 0,
+      x.left('spec/ticket/lease.mu:93:69', pendingLease) > 0 && x.left('spec/ticket/lease.mu:93:97', expires) > 0,
   )) return x.refuse(291)
   state.acked = x.wrote(292, union(state.acked, setOf<NodeId>([peer])))
   if (x.asked(293, blank && discountsBlankMembers(x) && !state.confirmed)) {
@@ -1244,7 +1244,7 @@ function onAck(
   }
   if (x.asked(305, subset(members(x), state.acked))) {
     state.asked = x.wrote(306, null)
-    x.cancel(again)
+    x.cancel(retryTimeout)
   }
 }
 
@@ -1308,7 +1308,7 @@ function onDelay(x: TicketWork): void {
  * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It therefore lets the
  * lease expire, as if it had stayed down. (spec/ticket/election.mu)
  */
-function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
+function onEligibilityChecked(x: TicketWork, { obstacle, available }: EligibilityChecked): void {
   const { config, self, state } = x
   if (!x.asked(316, state.consulting)) return x.refuse(316) // it is decided
   state.consulting = x.wrote(317, false)
@@ -1334,7 +1334,7 @@ function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
         state.leader = x.wrote(323, null)
       }
       if (x.asked(324, state.vacant || state.phase === 'Follower' && !state.revoked)) {
-        x.arm(again, config.timeout)
+        x.arm(retryTimeout, config.timeout)
       }
       break matched
     }
@@ -1398,7 +1398,10 @@ function onVoteForInCandidate(
     state.votedFor = x.wrote(336, null)
     state.committed = x.wrote(337, state.term)
     x.become(338, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, 'spec/ticket/election.mu:151:28'), 'spec/ticket/election.mu:151:7'))
+    x.arm(
+      retryTimeout,
+      delay(int(3 * config.timeout, 'spec/ticket/election.mu:151:28'), 'spec/ticket/election.mu:151:7'),
+    )
   } else if (x.asked(
     339,
     subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:152:48') > size(members(x)),
@@ -1485,7 +1488,7 @@ function onRejectedInCandidate(
         skipTo(x, theirs)
         x.become(353, 'Follower')
         state.votedFor = x.wrote(354, null)
-        x.cancel(again)
+        x.cancel(retryTimeout)
         x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:208:9', 0))
       }
       break matched
@@ -1537,7 +1540,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-function onAgainInCandidate(x: TicketWork): void {
+function onRetryTimeoutInCandidate(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(365, int(2 * mine(x), '315:8') > size(members(x)))) {
     win(x)
@@ -1554,7 +1557,7 @@ function onAgainInCandidate(x: TicketWork): void {
   }
 }
 
-function onAgainInInit(x: TicketWork): void {
+function onRetryTimeoutInInit(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(370, state.leader === self)) {
     elect(x, 'Reacquire')
@@ -1562,18 +1565,18 @@ function onAgainInInit(x: TicketWork): void {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
   } else if (x.asked(372, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
-    x.arm(again, config.renewalFreq)
+    x.arm(retryTimeout, config.renewalFreq)
   } else {
     retransmit(x)
   }
 }
 
-function onAgainInFollower(x: TicketWork): void {
+function onRetryTimeoutInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-function onAgainInLeader(x: TicketWork): void {
+function onRetryTimeoutInLeader(x: TicketWork): void {
   retransmit(x)
 }
 
@@ -1583,12 +1586,13 @@ function onAgainInLeader(x: TicketWork): void {
  */
 function outwaitLongerLeases(x: TicketWork, longest: number): void {
   const { state } = x
-  if (!x.asked(0, has(state.armed, amnesia) && longest > state.promisedFor)) return // the wait covers every lease
+  // the wait covers every lease
+  if (!x.asked(0, has(state.armed, restartWait) && longest > state.promisedFor)) return
   x.arm(
-    amnesia,
+    restartWait,
     delay(
       int(
-        int(x.left('spec/ticket/electorate.mu:79:25', amnesia) + longest, 'spec/ticket/electorate.mu:79:25') -
+        int(x.left('spec/ticket/electorate.mu:79:25', restartWait) + longest, 'spec/ticket/electorate.mu:79:25') -
           state.promisedFor,
         'spec/ticket/electorate.mu:79:25',
       ),
@@ -1637,7 +1641,7 @@ function joinProtocol(x: TicketWork): void {
     state.committed = x.wrote(18, -1)
   }
   x.arm(
-    amnesia,
+    restartWait,
     delay(
       int(
         config.expire + int(2 * config.acquireAfter, 'spec/ticket/floating.mu:40:41'),
@@ -1650,7 +1654,7 @@ function joinProtocol(x: TicketWork): void {
     x.arm(hold, delay(int(config.expire + config.acquireAfter, '196:16'), 'spec/ticket/floating.mu:41:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
-  x.arm(again, config.timeout)
+  x.arm(retryTimeout, config.timeout)
   inquireLater(x)
 }
 
@@ -1661,7 +1665,7 @@ function joinProtocol(x: TicketWork): void {
 function leaveProtocol(x: TicketWork): void {
   x.become(20, 'Init')
   resetForOwner(x, null)
-  x.cancel(amnesia)
+  x.cancel(restartWait)
   writeGrant(x, false)
 }
 
@@ -1961,7 +1965,7 @@ function sendHeartbeat(x: TicketWork): void {
       mod(int(state.round + 1, 'spec/ticket/lease.mu:68:17'), config.rounds, 'spec/ticket/lease.mu:68:16'),
     )
     x.arm(
-      pledge,
+      pendingLease,
       delay(
         int(config.expire - div(int(2 * config.expire, '194:52'), config.drift, '194:52'), '194:36'),
         'spec/ticket/lease.mu:69:7',
@@ -1979,7 +1983,7 @@ function sendHeartbeat(x: TicketWork): void {
 function markComplete(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(88, discountsBlankMembers(x))
-  x.cancel(amnesia)
+  x.cancel(restartWait)
 }
 
 /**
@@ -1991,11 +1995,11 @@ function confirm(x: TicketWork): void {
   x.arm(
     expires,
     delay(
-      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:139:55', pledge) : config.expire,
+      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:139:55', pendingLease) : config.expire,
       'spec/ticket/lease.mu:139:5',
     ),
   )
-  x.cancel(pledge)
+  x.cancel(pendingLease)
   state.confirmed = x.wrote(89, true)
   state.promisedFor = x.wrote(90, int(config.expire + config.acquireAfter, 'spec/ticket/lease.mu:142:20'))
   recordLeaseVersion(x)
@@ -2069,7 +2073,7 @@ function recallPromise(x: TicketWork): void {
         owned,
         Math.max(
           leaseOf(x, owner, config.expire),
-          int(x.left('spec/ticket/lease.mu:225:62', amnesia) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:225:62'),
+          int(x.left('spec/ticket/lease.mu:225:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:225:62'),
         ),
       )
       markComplete(x)
@@ -2117,11 +2121,11 @@ function resetForOwner(x: TicketWork, owner: NodeId | null): void {
   x.cancel(abstain)
   x.cancel(expires)
   x.cancel(lost)
-  x.cancel(again)
+  x.cancel(retryTimeout)
   x.cancel(delayTimer)
   x.cancel(renew)
   x.cancel(commit)
-  x.cancel(pledge)
+  x.cancel(pendingLease)
   x.cancel(inquiry)
 }
 
@@ -2139,12 +2143,12 @@ function elect(x: TicketWork, why: Reason): void {
     if (x.asked(128, why === 'Admin')) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   } else if (x.asked(129, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
     if (!x.asked(130, why === 'Admin' || !state.consulting)) return // it has asked
     state.reason = x.wrote(131, why)
     state.consulting = x.wrote(132, true)
-    x.emit(Consult$({ kind: 'Consult', byOperator: why === 'Admin' }))
+    x.emit(CheckEligibility$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
   }
@@ -2184,7 +2188,7 @@ function campaign(x: TicketWork, why: Reason): void {
     }),
     others(x),
   )
-  x.arm(again, config.timeout)
+  x.arm(retryTimeout, config.timeout)
 }
 
 /**
@@ -2257,7 +2261,7 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   x.become(156, 'Follower')
   x.cancel(delayTimer)
   if (x.asked(157, isSite(x))) {
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   }
 }
 
@@ -2311,7 +2315,7 @@ function beginRequest(x: TicketWork, request: Request): void {
   state.acked = x.wrote(166, setOf<NodeId>([self]))
   state.blanks = x.wrote(167, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
   state.retry = x.wrote(168, 0)
-  x.arm(again, config.timeout)
+  x.arm(retryTimeout, config.timeout)
 }
 
 function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
@@ -2354,13 +2358,13 @@ function retransmit(x: TicketWork): void {
     if (x.asked(170, state.retry < config.retries)) {
       state.retry = x.wrote(171, int(state.retry + 1, '371:16'))
       sendRequest(x, request, without(members(x), state.acked))
-      x.arm(again, config.timeout)
+      x.arm(retryTimeout, config.timeout)
     } else {
       state.asked = x.wrote(172, null)
       if (x.asked(173, request === 'OfHeartbeat')) {
         sendHeartbeat(x)
       } else if (x.asked(174, request === 'OfRevoke' && state.revoking)) {
-        x.arm(again, config.timeout)
+        x.arm(retryTimeout, config.timeout)
       }
     }
   } else {}
@@ -2779,7 +2783,7 @@ function promisee({ state }: TicketReading): NodeId | null {
 
 /** Whether acknowledgements of the current heartbeat can still give this site a lease. (spec/ticket/lease.mu) */
 function awaitsLease({ state }: TicketReading): boolean {
-  return state.phase === 'Leader' && state.asked === 'OfHeartbeat' && has(state.armed, pledge)
+  return state.phase === 'Leader' && state.asked === 'OfHeartbeat' && has(state.armed, pendingLease)
 }
 
 /**
@@ -2853,7 +2857,7 @@ const settings: Settings<TicketConfig> = {
     { name: 'timeout', shape: { kind: 'duration' }, optional: true },
     { name: 'retries', shape: { kind: 'int' }, optional: true },
     { name: 'acquireAfter', shape: { kind: 'duration' }, optional: true },
-    { name: 'keeps', shape: KeepingShape, optional: true },
+    { name: 'keeps', source: 'protocol', shape: ProtocolShape, optional: true },
     { name: 'drift', shape: { kind: 'int' }, optional: true },
     { name: 'rounds', shape: { kind: 'int' }, optional: true },
     { name: 'recheck', shape: { kind: 'duration' }, optional: true },
@@ -3315,10 +3319,10 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'consulting', shape: { kind: 'bool' }, durable: false },
     { name: 'former', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'deferred', shape: { kind: 'int' }, durable: false },
-    { name: 'spent', shape: { kind: 'int' }, durable: false },
-    { name: 'spentOn', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
+    { name: 'spent', source: 'votedTerm', shape: { kind: 'int' }, durable: false },
+    { name: 'spentOn', source: 'votedCandidate', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
-    { name: 'pledged', shape: { kind: 'int' }, durable: false },
+    { name: 'pledged', source: 'promisedTerm', shape: { kind: 'int' }, durable: false },
     {
       name: 'votes',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } },
@@ -3353,14 +3357,14 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   hears: ElectorateChanged
     | CheckLease
     | Resume
-    | Standing
+    | CandidacyChanged
     | SiteUnavailable
     | RevokeTicket
     | ReleaseTicket
     | ShutDown
     | SiteReported
     | GrantFound
-    | Consulted
+    | EligibilityChecked
     | GrantTicket,
   emits: LeaseChecked
     | Delegate
@@ -3370,7 +3374,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     | RevokeCompleted
     | MayExit
     | WriteTicket
-    | Consult
+    | CheckEligibility
     | Elected
     | Declined
     | Renewing
@@ -3397,15 +3401,15 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   timers: [
     { kind: 'record', name: 'expires', tag: true, fields: [] },
     { kind: 'record', name: 'lost', tag: true, fields: [] },
-    { kind: 'record', name: 'again', tag: true, fields: [] },
+    { kind: 'record', name: 'again', source: 'retryTimeout', tag: true, fields: [] },
     { kind: 'record', name: 'delay', tag: true, fields: [] },
     { kind: 'record', name: 'renew', tag: true, fields: [] },
     { kind: 'record', name: 'commit', tag: true, fields: [] },
     { kind: 'record', name: 'stopping', tag: true, fields: [] },
-    { kind: 'record', name: 'pledge', tag: true, fields: [] },
+    { kind: 'record', name: 'pledge', source: 'pendingLease', tag: true, fields: [] },
     { kind: 'record', name: 'hold', tag: true, fields: [] },
     { kind: 'record', name: 'grace', tag: true, fields: [] },
-    { kind: 'record', name: 'amnesia', tag: true, fields: [] },
+    { kind: 'record', name: 'amnesia', source: 'restartWait', tag: true, fields: [] },
     { kind: 'record', name: 'inherited', tag: true, fields: [] },
     { kind: 'record', name: 'abstain', tag: true, fields: [] },
     { kind: 'record', name: 'announce', tag: true, fields: [] },
@@ -3428,14 +3432,14 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     ElectorateChangedShape,
     CheckLeaseShape,
     ResumeShape,
-    StandingShape,
+    CandidacyChangedShape,
     SiteUnavailableShape,
     RevokeTicketShape,
     ReleaseTicketShape,
     ShutDownShape,
     SiteReportedShape,
     GrantFoundShape,
-    ConsultedShape,
+    EligibilityCheckedShape,
     GrantTicketShape,
   ],
   sends: [
@@ -3459,7 +3463,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     RevokeCompletedShape,
     MayExitShape,
     WriteTicketShape,
-    ConsultShape,
+    CheckEligibilityShape,
     ElectedShape,
     DeclinedShape,
     RenewingShape,

@@ -3,7 +3,14 @@
 import type { NodeId } from '../../src/core/machine.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import type { Rec, SortedSet } from '../../src/core/value.ts'
-import { type Mcasted, McastedShape, type Payload, PayloadShape, type Ring, RingShape } from '../totem/types.ts'
+import {
+  type Payload,
+  PayloadShape,
+  type Ring,
+  RingShape,
+  type SequencedMessage,
+  SequencedMessageShape,
+} from '../totem/types.ts'
 
 /**
  * The queue between the ring and the machines above it, which lets the token circulate while the controller plans.
@@ -19,7 +26,7 @@ import { type Mcasted, McastedShape, type Payload, PayloadShape, type Ring, Ring
  */
 
 export type RingEvent =
-  | Rec & { readonly kind: 'MessageEvent'; readonly message: Mcasted }
+  | Rec & { readonly kind: 'MessageEvent'; readonly message: SequencedMessage }
   | Rec & { readonly kind: 'TransitionalEvent'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
   | Rec & { readonly kind: 'RegularEvent'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
@@ -43,7 +50,7 @@ export const RingEventShape: EnumShape = {
   kind: 'enum',
   name: 'RingEvent',
   cases: [
-    { name: 'MessageEvent', fields: [{ name: 'message', shape: McastedShape }] },
+    { name: 'MessageEvent', fields: [{ name: 'message', shape: SequencedMessageShape }] },
     {
       name: 'TransitionalEvent',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],

@@ -110,7 +110,7 @@ export type Draw = Rec & { readonly kind: 'Draw'; readonly purpose: Purpose }
 export type Drawn = Rec & { readonly kind: 'Drawn'; readonly purpose: Purpose; readonly value: string }
 
 /** Output: the host must send a `Hello` to a peer. */
-export type Greet = Rec & {
+export type SendHello = Rec & {
   readonly kind: 'Greet'
   readonly key: number
   readonly receiver: NodeId
@@ -127,7 +127,7 @@ export type Admitted = Rec & { readonly kind: 'Admitted'; readonly of: Sealed }
 export type Dropped = Rec & { readonly kind: 'Dropped'; readonly reason: Reason }
 
 /** Out: a peer proved a session that it had not proved before. */
-export type Acquainted = Rec & { readonly kind: 'Acquainted'; readonly peer: NodeId; readonly session: string }
+export type SessionProved = Rec & { readonly kind: 'Acquainted'; readonly peer: NodeId; readonly session: string }
 
 /**
  * A sliding anti-replay window (RFC 4303, section 3.4.3). `highest` is the highest counter received, and `missing` lists the lower
@@ -233,9 +233,10 @@ export const DrawnShape: RecordShape = {
   fields: [{ name: 'purpose', shape: PurposeShape }, { name: 'value', shape: { kind: 'text' } }],
 }
 
-export const GreetShape: RecordShape = {
+export const SendHelloShape: RecordShape = {
   kind: 'record',
   name: 'Greet',
+  source: 'SendHello',
   tag: true,
   fields: [
     { name: 'key', shape: { kind: 'int' } },
@@ -267,9 +268,10 @@ export const DroppedShape: RecordShape = {
   fields: [{ name: 'reason', shape: ReasonShape }],
 }
 
-export const AcquaintedShape: RecordShape = {
+export const SessionProvedShape: RecordShape = {
   kind: 'record',
   name: 'Acquainted',
+  source: 'SessionProved',
   tag: true,
   fields: [{ name: 'peer', shape: { kind: 'node' } }, { name: 'session', shape: { kind: 'text' } }],
 }
@@ -292,8 +294,8 @@ const Sealed$ = maker<Sealed>('key', 'sender', 'receiver', 'sending', 'receiving
 const Seal$ = maker<Seal>('kind', 'of')
 const Dropped$ = maker<Dropped>('kind', 'reason')
 const Challenge$ = maker<Purpose>('kind', 'peer', 'answer')
-const Greet$ = maker<Greet>('kind', 'key', 'receiver', 'session', 'challenge', 'answer')
-const Acquainted$ = maker<Acquainted>('kind', 'peer', 'session')
+const SendHello$ = maker<SendHello>('kind', 'key', 'receiver', 'session', 'challenge', 'answer')
+const SessionProved$ = maker<SessionProved>('kind', 'peer', 'session')
 const Admitted$ = maker<Admitted>('kind', 'of')
 
 /** The empty window. Counters begin at 1. */
@@ -544,7 +546,7 @@ function sendHello(x: SessionsWork, peer: NodeId, answer: string | null, asks: b
       x.emit(Draw$({ kind: 'Draw', purpose: Challenge$({ kind: 'Challenge', peer, answer }) }))
     } else {
       const challenge: string | null = (asks ? get(state.challenges, peer) : null) as string | null
-      x.emit(Greet$({ kind: 'Greet', key, receiver: peer, session: state.session, challenge, answer }))
+      x.emit(SendHello$({ kind: 'Greet', key, receiver: peer, session: state.session, challenge, answer }))
     }
   } else {}
 }
@@ -571,7 +573,7 @@ function receiveHello(
       state.proved = x.wrote(6, put(state.proved, peer, theirs))
       state.sent = x.wrote(7, put(state.sent, peer, 0))
       state.windows = x.wrote(8, put(state.windows, peer, unused))
-      x.emit(Acquainted$({ kind: 'Acquainted', peer, session: theirs }))
+      x.emit(SessionProved$({ kind: 'Acquainted', peer, session: theirs }))
     }
   }
   if (x.asked(9, challenge !== null)) {
@@ -705,7 +707,7 @@ const rules: Rules<SessionsConfig, SessionsState> = {
 
 export const Sessions: Machine<SessionsConfig, SessionsState, {
   hears: Drawn | Rekey | Outgoing | Arrived,
-  emits: Draw | Greet | Acquainted | Dropped | Admitted | Seal,
+  emits: Draw | SendHello | SessionProved | Dropped | Admitted | Seal,
   messages: never,
 }> = {
   kind: 'machine',
@@ -719,7 +721,7 @@ export const Sessions: Machine<SessionsConfig, SessionsState, {
   receives: [],
   hears: [DrawnShape, RekeyShape, OutgoingShape, ArrivedShape],
   sends: [],
-  emits: [DrawShape, GreetShape, AcquaintedShape, DroppedShape, AdmittedShape, SealShape],
+  emits: [DrawShape, SendHelloShape, SessionProvedShape, DroppedShape, AdmittedShape, SealShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),
@@ -727,3 +729,9 @@ export const Sessions: Machine<SessionsConfig, SessionsState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
+
+// The serialised names, for programs that import them.
+export type Greet = SendHello
+export const GreetShape = SendHelloShape
+export type Acquainted = SessionProved
+export const AcquaintedShape = SessionProvedShape

@@ -58,11 +58,11 @@ import {
   McastShape,
   type MergeDetect,
   MergeDetectShape,
-  type Missing,
+  type RetransmitRequest,
   type RingExhausted,
   RingExhaustedShape,
-  type Saved,
-  SavedShape,
+  type SavedToken,
+  SavedTokenShape,
   type Sequenced,
   SequencedShape,
   type Token,
@@ -79,10 +79,6 @@ import {
   InstalledShape,
   type Leave,
   LeaveShape,
-  type Mcasted,
-  McastedShape,
-  type Moved,
-  MovedShape,
   type RenewRing,
   RenewRingShape,
   type Ring,
@@ -91,8 +87,12 @@ import {
   SendShape,
   type SendTogether,
   SendTogetherShape,
+  type SequencedMessage,
+  SequencedMessageShape,
   type SyncDone,
   SyncDoneShape,
+  type TransitionalInstalled,
+  TransitionalInstalledShape,
 } from '../totem/types.ts'
 
 /**
@@ -152,24 +152,24 @@ const joinAgain$ = maker<Named>('kind')
 const consensusLost$ = maker<Named>('kind')
 const mergeCheck$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Nothing$ = maker<Saved>('kind')
-const Ringing$ = maker<Saved>('kind', 'token')
+const Nothing$ = maker<SavedToken>('kind')
+const Ringing$ = maker<SavedToken>('kind', 'token')
 const MergeDetect$ = maker<MergeDetect>('kind', 'ring')
 const Token$ = maker<Token>('kind', 'ring', 'seq', 'hop', 'aru', 'aruBy', 'missing', 'fcc', 'backlog', 'moreOld')
 const Join$ = maker<Join>('kind', 'proc', 'failed', 'ringSeq', 'leaving')
 const RingExhausted$ = maker<RingExhausted>('kind', 'ring')
 const Mcast$ = maker<Mcast>('kind', 'of')
-const Missing$ = maker<Missing>('ring', 'seq')
-const Mcasted$ = maker<Mcasted>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
+const RetransmitRequest$ = maker<RetransmitRequest>('ring', 'seq')
+const SequencedMessage$ = maker<SequencedMessage>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
 const Sequenced$ = maker<Sequenced>('kind', 'of')
 const Delivered$ = maker<Delivered>('kind', 'of')
 const HoldCancel$ = maker<HoldCancel>('kind', 'ring')
 const GatherEntered$ = maker<GatherEntered>('kind', 'cause')
 const CommitToken$ = maker<CommitToken>('kind', 'ring', 'hop', 'moreOld', 'members', 'entries', 'index')
 const Entry$ = maker<Entry>('oldRing', 'aru', 'delivered', 'received')
-const Forming$ = maker<Saved>('kind', 'token', 'next')
+const Forming$ = maker<SavedToken>('kind', 'token', 'next')
 const Old$ = maker<Body>('kind', 'of')
-const Moved$ = maker<Moved>('kind', 'ring', 'members')
+const TransitionalInstalled$ = maker<TransitionalInstalled>('kind', 'ring', 'members')
 const Installed$ = maker<Installed>('kind', 'ring', 'members')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 
@@ -226,14 +226,14 @@ export interface EvsState {
   readonly oldSaved: boolean
   readonly members: SortedSet<NodeId>
   /** The highest ring sequence number that this node has seen. */
-  readonly heardSeq: number
+  /** highestRingSeq */ readonly heardSeq: number
   /** The nodes considered for the next ring, and those among them that are considered failed. */
   readonly proc: SortedSet<NodeId>
   readonly failed: SortedSet<NodeId>
   /**
    * The installed ring's messages that are not yet released. All up to `aru` were received, and `high` is the highest received.
    */
-  readonly store: SortedMap<number, Mcasted>
+  readonly store: SortedMap<number, SequencedMessage>
   readonly aru: number
   readonly high: number
   readonly delivered: number
@@ -242,7 +242,7 @@ export interface EvsState {
   readonly urgent: List<Body>
   readonly queue: List<Body>
   /** The services are still synchronising on this ring, so only `urgent` is sent. */
-  readonly waiting: boolean
+  /** awaitingSync */ readonly waiting: boolean
   /** How many messages this node has sent, whatever the ring. */
   readonly sentEver: number
   /** The hop and the aru of the last accepted token, and the sequence number of the last received one. */
@@ -254,13 +254,13 @@ export interface EvsState {
    */
   readonly unchanged: number
   readonly held: boolean
-  readonly saved: Saved
+  readonly saved: SavedToken
   /** This node's contributions to the token's `fcc` and `backlog` at its last visit. */
   readonly sentLast: number
-  readonly waitedLast: number
+  /** backlogLast */ readonly waitedLast: number
   /** Counts consecutive visits in which a member's missing message kept the token's aru from advancing. */
-  readonly stuck: number
-  readonly gaveUp: boolean
+  /** aruStalls */ readonly stuck: number
+  /** failedToReceive */ readonly gaveUp: boolean
   /** Counts, for each sequence number, the visits at which the message was missing. */
   readonly missed: SortedMap<number, number>
   /** All members of the installed ring have every message up to this sequence number. */
@@ -281,15 +281,15 @@ export interface EvsState {
    * The new ring's messages, which Recovery keeps apart from `store`, and the old ring's messages that are still to be
    * retransmitted.
    */
-  readonly fresh: SortedMap<number, Mcasted>
-  readonly owed: List<Body>
+  /** recoveryStore */ readonly fresh: SortedMap<number, SequencedMessage>
+  /** retransQueue */ readonly owed: List<Body>
   /** This node has set the token's `moreOld`. */
-  readonly flagged: boolean
+  /** hasSetMoreOld */ readonly flagged: boolean
   /**
    * Count the consecutive visits without `moreOld`, the token's `seq` at the second of them, and the later visits at which the
    * token's aru has reached that number.
    */
-  readonly quiet: number
+  /** visitsWithoutOld */ readonly quiet: number
   readonly installSeq: number
   readonly rotations: number
   /** The part of `stored` that is known to be on disk. */
@@ -325,7 +325,7 @@ function fresh({ self }: EvsGiven): EvsState {
     heardSeq: 0,
     proc: emptySet<NodeId>(),
     failed: emptySet<NodeId>(),
-    store: emptyMap<number, Mcasted>(),
+    store: emptyMap<number, SequencedMessage>(),
     aru: 0,
     high: 0,
     delivered: 0,
@@ -353,7 +353,7 @@ function fresh({ self }: EvsGiven): EvsState {
     received: true,
     entries: List.of<Entry>(),
     originated: false,
-    fresh: emptyMap<number, Mcasted>(),
+    fresh: emptyMap<number, SequencedMessage>(),
     owed: List.of<Body>(),
     flagged: false,
     quiet: 0,
@@ -587,7 +587,7 @@ function onToken(x: EvsWork, token: Token): void {
     retransmit(x, seq)
   }
   allowed = int(allowed - size(resent), '217:16')
-  const others = new List<Missing>(
+  const others = new List<RetransmitRequest>(
     t.missing.items.filter(m2 => !(same(m2.ring, state.ring) && has(toSet(resent), m2.seq))),
   )
   const asked = requestMissing(x, others, t.seq)
@@ -914,7 +914,7 @@ function onCommitTokenInRecovery(x: EvsWork): void {
         hop: 0,
         aru: -1,
         aruBy: self,
-        missing: List.of<Missing>(),
+        missing: List.of<RetransmitRequest>(),
         fcc: 0,
         backlog: 0,
         moreOld: size(state.owed) !== 0,
@@ -998,18 +998,18 @@ function retransmit(x: EvsWork, seq: number): void {
 /**
  * Appends this node's retransmission requests to the token's, up to 30 in all. It waits `missCount` visits, as a message may be late.
  */
-function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
+function requestMissing(x: EvsWork, missing: List<RetransmitRequest>, last2: number): List<RetransmitRequest> {
   const { config, state } = x
-  let asked: List<Missing> = missing
+  let asked: List<RetransmitRequest> = missing
   for (const seq of range(int(state.aru + 1, '309:28'), last2, '309:28').items.filter(s => !hasMessage(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
       state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '311:24')))
       if (x.asked(
         11,
         valueAt(state.missed, seq, '312:12') >= config.missCount &&
-          !includes(asked, Missing$({ ring: state.ring, seq })),
+          !includes(asked, RetransmitRequest$({ ring: state.ring, seq })),
       )) {
-        asked = append(asked, Missing$({ ring: state.ring, seq }))
+        asked = append(asked, RetransmitRequest$({ ring: state.ring, seq }))
       }
     }
   }
@@ -1024,7 +1024,14 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   let seq: number = last2
   for (const body2 of bodies.items) {
     seq = int(seq + 1, '326:14')
-    const m = Mcasted$({ ring: state.ring, seq, ordinal: state.sentEver, from: self, safe: config.safe, body: body2 })
+    const m = SequencedMessage$({
+      ring: state.ring,
+      seq,
+      ordinal: state.sentEver,
+      from: self,
+      safe: config.safe,
+      body: body2,
+    })
     state.sentEver = x.wrote(12, int(state.sentEver + 1, '328:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
@@ -1107,7 +1114,7 @@ function sendSaved(x: EvsWork): void {
 }
 
 /** spec/totem/evs/delivery.mu */
-function storeMessage(x: EvsWork, m: Mcasted): void {
+function storeMessage(x: EvsWork, m: SequencedMessage): void {
   const { state } = x
   if (x.asked(
     38,
@@ -1145,7 +1152,7 @@ function deliver(x: EvsWork): void {
 }
 
 /** spec/totem/evs/delivery.mu */
-function deliverMessage(x: EvsWork, m: Mcasted): void {
+function deliverMessage(x: EvsWork, m: SequencedMessage): void {
   if (!x.asked(43, m.body.kind !== 'Old')) return // an encapsulated message of an old ring is not delivered
   x.emit(Delivered$({ kind: 'Delivered', of: m }))
 }
@@ -1384,7 +1391,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
       ),
     )
   }
-  state.fresh = x.wrote(95, emptyMap<number, Mcasted>())
+  state.fresh = x.wrote(95, emptyMap<number, SequencedMessage>())
   state.aru = x.wrote(96, 0)
   state.high = x.wrote(97, 0)
   state.missed = x.wrote(98, emptyMap<number, number>())
@@ -1416,7 +1423,7 @@ function enterOperational(x: EvsWork): void {
   const upTo = state.aru
   const top = state.high
   const next = state.fresh
-  let old: SortedMap<number, Mcasted> = state.store
+  let old: SortedMap<number, SequencedMessage> = state.store
   for (const [s, m] of pairs(next)) {
     const it = m.body
     matched: {
@@ -1452,7 +1459,7 @@ function enterOperational(x: EvsWork): void {
     ),
   )
   deliver(x)
-  x.emit(Moved$({ kind: 'Moved', ring: state.ring, members: transitional }))
+  x.emit(TransitionalInstalled$({ kind: 'Moved', ring: state.ring, members: transitional }))
   state.waiting = x.wrote(106, true)
   let gap: boolean = false as boolean
   for (const [s3, m3] of pairs(keepPairs(old, (s2, m2) => s2 > state.delivered))) {
@@ -1853,28 +1860,28 @@ const rules: Rules<EvsConfig, EvsState> = {
     { name: 'oldRing', shape: RingShape, durable: false },
     { name: 'oldSaved', shape: { kind: 'bool' }, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'heardSeq', shape: { kind: 'int' }, durable: false },
+    { name: 'heardSeq', source: 'highestRingSeq', shape: { kind: 'int' }, durable: false },
     { name: 'proc', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'failed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'store', shape: { kind: 'map', key: { kind: 'int' }, of: McastedShape }, durable: false },
+    { name: 'store', shape: { kind: 'map', key: { kind: 'int' }, of: SequencedMessageShape }, durable: false },
     { name: 'aru', shape: { kind: 'int' }, durable: false },
     { name: 'high', shape: { kind: 'int' }, durable: false },
     { name: 'delivered', shape: { kind: 'int' }, durable: false },
     { name: 'released', shape: { kind: 'int' }, durable: false },
     { name: 'urgent', shape: { kind: 'list', of: BodyShape }, durable: false },
     { name: 'queue', shape: { kind: 'list', of: BodyShape }, durable: false },
-    { name: 'waiting', shape: { kind: 'bool' }, durable: false },
+    { name: 'waiting', source: 'awaitingSync', shape: { kind: 'bool' }, durable: false },
     { name: 'sentEver', shape: { kind: 'int' }, durable: false },
     { name: 'myHop', shape: { kind: 'int' }, durable: false },
     { name: 'lastAru', shape: { kind: 'int' }, durable: false },
     { name: 'lastSeq', shape: { kind: 'int' }, durable: false },
     { name: 'unchanged', shape: { kind: 'int' }, durable: false },
     { name: 'held', shape: { kind: 'bool' }, durable: false },
-    { name: 'saved', shape: SavedShape, durable: false },
+    { name: 'saved', shape: SavedTokenShape, durable: false },
     { name: 'sentLast', shape: { kind: 'int' }, durable: false },
-    { name: 'waitedLast', shape: { kind: 'int' }, durable: false },
-    { name: 'stuck', shape: { kind: 'int' }, durable: false },
-    { name: 'gaveUp', shape: { kind: 'bool' }, durable: false },
+    { name: 'waitedLast', source: 'backlogLast', shape: { kind: 'int' }, durable: false },
+    { name: 'stuck', source: 'aruStalls', shape: { kind: 'int' }, durable: false },
+    { name: 'gaveUp', source: 'failedToReceive', shape: { kind: 'bool' }, durable: false },
     { name: 'missed', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } }, durable: false },
     { name: 'safeUpTo', shape: { kind: 'int' }, durable: false },
     { name: 'consensus', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Gather'] },
@@ -1891,13 +1898,26 @@ const rules: Rules<EvsConfig, EvsState> = {
     { name: 'originated', shape: { kind: 'bool' }, durable: false, phases: ['Recovery'] },
     {
       name: 'fresh',
-      shape: { kind: 'map', key: { kind: 'int' }, of: McastedShape },
+      source: 'recoveryStore',
+      shape: { kind: 'map', key: { kind: 'int' }, of: SequencedMessageShape },
       durable: false,
       phases: ['Recovery'],
     },
-    { name: 'owed', shape: { kind: 'list', of: BodyShape }, durable: false, phases: ['Recovery'] },
-    { name: 'flagged', shape: { kind: 'bool' }, durable: false, phases: ['Recovery'] },
-    { name: 'quiet', shape: { kind: 'int', min: 0, max: 3 }, durable: false, phases: ['Recovery'] },
+    {
+      name: 'owed',
+      source: 'retransQueue',
+      shape: { kind: 'list', of: BodyShape },
+      durable: false,
+      phases: ['Recovery'],
+    },
+    { name: 'flagged', source: 'hasSetMoreOld', shape: { kind: 'bool' }, durable: false, phases: ['Recovery'] },
+    {
+      name: 'quiet',
+      source: 'visitsWithoutOld',
+      shape: { kind: 'int', min: 0, max: 3 },
+      durable: false,
+      phases: ['Recovery'],
+    },
     { name: 'installSeq', shape: { kind: 'int' }, durable: false, phases: ['Recovery'] },
     { name: 'rotations', shape: { kind: 'int', min: 0, max: 2 }, durable: false, phases: ['Recovery'] },
     { name: 'reserved', shape: { kind: 'int' }, durable: false },
@@ -1909,7 +1929,7 @@ const rules: Rules<EvsConfig, EvsState> = {
 
 export const Evs: Machine<EvsConfig, EvsState, {
   hears: RenewRing | Send | SendTogether | SyncDone | SaveEnded | Leave,
-  emits: RingExhausted | Sequenced | Delivered | GatherEntered | Moved | Installed | AwaitSave,
+  emits: RingExhausted | Sequenced | Delivered | GatherEntered | TransitionalInstalled | Installed | AwaitSave,
   messages: Token | HoldCancel | Mcast | MergeDetect | Join | CommitToken,
 }> = {
   kind: 'machine',
@@ -1935,7 +1955,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
     SequencedShape,
     DeliveredShape,
     GatherEnteredShape,
-    MovedShape,
+    TransitionalInstalledShape,
     InstalledShape,
     AwaitSaveShape,
   ],

@@ -517,12 +517,12 @@ export interface LinksState {
   /** The stamp of the last ping. It counts pings, not time. */
   readonly clock: number
   /** The value of `clock` at process start. Pongs to an earlier incarnation do not count. */
-  readonly born: number
+  /** startStamp */ readonly born: number
   readonly seq: number
   readonly health: SortedMap<Path, Health>
   /** By peer: the links that are up, the one to take next first. */
   readonly usable: SortedMap<NodeId, List<number>>
-  readonly heard: SortedMap<NodeId, Heartbeat>
+  /** lastPing */ readonly heard: SortedMap<NodeId, Heartbeat>
   readonly windows: SortedMap<NodeId, Seen>
   /** By peer whose latest ping was behind its messages: the newest message when its pings fell behind. */
   readonly overtaking: SortedMap<NodeId, number>
@@ -973,7 +973,7 @@ const sitesOfLinks: readonly Site[] = [
 const rulesOfLinks: Rules<LinksConfig, LinksState> = {
   state: [
     { name: 'clock', shape: { kind: 'int' }, durable: true },
-    { name: 'born', shape: { kind: 'int' }, durable: false },
+    { name: 'born', source: 'startStamp', shape: { kind: 'int' }, durable: false },
     { name: 'seq', shape: { kind: 'int' }, durable: false },
     { name: 'health', shape: { kind: 'map', key: PathShape, of: HealthShape }, durable: false },
     {
@@ -981,7 +981,12 @@ const rulesOfLinks: Rules<LinksConfig, LinksState> = {
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'int' } } },
       durable: false,
     },
-    { name: 'heard', shape: { kind: 'map', key: { kind: 'node' }, of: HeartbeatShape }, durable: false },
+    {
+      name: 'heard',
+      source: 'lastPing',
+      shape: { kind: 'map', key: { kind: 'node' }, of: HeartbeatShape },
+      durable: false,
+    },
     { name: 'windows', shape: { kind: 'map', key: { kind: 'node' }, of: SeenShape }, durable: false },
     { name: 'overtaking', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'udpu', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },

@@ -59,7 +59,7 @@ export type Turn = Rec & { readonly kind: 'Turn'; readonly service: number }
 /**
  * Up: replaces `Turn` in an abstract membership that has no list of services. This member must now multicast its state.
  */
-export type Speak = Rec & { readonly kind: 'Speak' }
+export type SyncTurn = Rec & { readonly kind: 'Speak' }
 
 /** Up: every member has finished this service's turn, so the service applies the state that it received. */
 export type Activate = Rec & { readonly kind: 'Activate'; readonly service: number }
@@ -72,7 +72,7 @@ export type Hold = Rec & { readonly kind: 'Hold'; readonly service: number }
 export type Release = Rec & { readonly kind: 'Release'; readonly service: number }
 
 /** Internal: the service has queued the messages of its turn. */
-export type Said = Rec & { readonly kind: 'Said' }
+export type TurnQueued = Rec & { readonly kind: 'Said' }
 
 export const TurnShape: RecordShape = {
   kind: 'record',
@@ -81,7 +81,7 @@ export const TurnShape: RecordShape = {
   fields: [{ name: 'service', shape: { kind: 'int' } }],
 }
 
-export const SpeakShape: RecordShape = { kind: 'record', name: 'Speak', tag: true, fields: [] }
+export const SyncTurnShape: RecordShape = { kind: 'record', name: 'Speak', source: 'SyncTurn', tag: true, fields: [] }
 
 export const ActivateShape: RecordShape = {
   kind: 'record',
@@ -104,14 +104,20 @@ export const ReleaseShape: RecordShape = {
   fields: [{ name: 'service', shape: { kind: 'int' } }],
 }
 
-export const SaidShape: RecordShape = { kind: 'record', name: 'Said', tag: true, fields: [] }
+export const TurnQueuedShape: RecordShape = {
+  kind: 'record',
+  name: 'Said',
+  source: 'TurnQueued',
+  tag: true,
+  fields: [],
+}
 
 const Ring$ = maker<Ring>('rep', 'seq')
 const ServiceBuild$ = maker<Payload>('kind', 'ring', 'services')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Activate$ = maker<Activate>('kind', 'service')
 const Barrier$ = maker<Payload>('kind', 'ring')
-const Said$ = maker<Said>('kind')
+const TurnQueued$ = maker<TurnQueued>('kind')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Turn$ = maker<Turn>('kind', 'service')
 
@@ -199,7 +205,7 @@ function react(name: string, phase: SyncPhase): Reaction<SyncWork> {
       .with('Idle', () => ignoring('the ring is synchronised'))
       .exhaustive())
     .with('Said', () => match<SyncPhase, Reaction<SyncWork>>(phase)
-      .with('Turning', () => x => onSaid(x))
+      .with('Turning', () => x => onTurnQueued(x))
       .with('Idle', 'Building', () => ignoring('a new ring came in between'))
       .exhaustive())
     .with('Hold', () => (x, { body }) => onHold(x, body as Hold))
@@ -255,7 +261,7 @@ function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void
 }
 
 /** The barrier is queued after the service's own messages. */
-function onSaid(x: SyncWork): void {
+function onTurnQueued(x: SyncWork): void {
   const { state } = x
   // the service is not done yet
   if (!x.asked(19, !has(state.held, itemAt(state.turns, 0, '97:10')))) return x.refuse(19)
@@ -272,7 +278,7 @@ function onRelease(x: SyncWork, { service }: Release): void {
   if (!x.asked(21, has(state.held, service))) return x.refuse(21) // the service is not held
   state.held = x.wrote(22, without(state.held, setOf<number>([service])))
   if (x.asked(23, size(state.turns) !== 0 && itemAt(state.turns, 0, '107:24') === service)) {
-    x.emit(Said$({ kind: 'Said' }))
+    x.emit(TurnQueued$({ kind: 'Said' }))
   }
 }
 
@@ -284,7 +290,7 @@ function next(x: SyncWork): void {
     x.emit(SyncDone$({ kind: 'SyncDone', ring: state.ring }))
   } else {
     x.emit(Turn$({ kind: 'Turn', service: itemAt(state.turns, 0, '90:26') }))
-    x.emit(Said$({ kind: 'Said' }))
+    x.emit(TurnQueued$({ kind: 'Said' }))
   }
 }
 
@@ -345,8 +351,8 @@ const rules: Rules<SyncConfig, SyncState> = {
 }
 
 export const Sync: Machine<SyncConfig, SyncState, {
-  hears: Regular | Deliver | Said | Hold | Release,
-  emits: SyncDone | Turn | Said | Multicast | Activate,
+  hears: Regular | Deliver | TurnQueued | Hold | Release,
+  emits: SyncDone | Turn | TurnQueued | Multicast | Activate,
   messages: never,
 }> = {
   kind: 'machine',
@@ -358,9 +364,9 @@ export const Sync: Machine<SyncConfig, SyncState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [RegularShape, DeliverShape, SaidShape, HoldShape, ReleaseShape],
+  hears: [RegularShape, DeliverShape, TurnQueuedShape, HoldShape, ReleaseShape],
   sends: [],
-  emits: [SyncDoneShape, TurnShape, SaidShape, MulticastShape, ActivateShape],
+  emits: [SyncDoneShape, TurnShape, TurnQueuedShape, MulticastShape, ActivateShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),
@@ -368,3 +374,9 @@ export const Sync: Machine<SyncConfig, SyncState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
+
+// The serialised names, for programs that import them.
+export type Speak = SyncTurn
+export const SpeakShape = SyncTurnShape
+export type Said = TurnQueued
+export const SaidShape = TurnQueuedShape

@@ -61,9 +61,6 @@ import {
   DeliveredShape,
   type Installed,
   InstalledShape,
-  type Mcasted,
-  type Moved,
-  MovedShape,
   type Multicast,
   MulticastShape,
   type Payload,
@@ -74,11 +71,14 @@ import {
   SendShape,
   type SendTogether,
   SendTogetherShape,
+  type SequencedMessage,
   type Straggling,
   StragglingShape,
   type SyncDone,
   SyncDoneShape,
   type Transitional,
+  type TransitionalInstalled,
+  TransitionalInstalledShape,
   TransitionalShape,
 } from '../totem/types.ts'
 
@@ -218,7 +218,7 @@ export interface TotempgState {
    * The partly received messages, by sender (the open packet is `last`). Those received during synchronisation are kept separately.
    */
   readonly open: SortedMap<NodeId, Assembly>
-  readonly openThen: SortedMap<NodeId, Assembly>
+  /** openDuringSync */ readonly openThen: SortedMap<NodeId, Assembly>
   readonly synchronising: boolean
   /**
    * Members whose next packet may continue a message of an earlier ring. All members see the same packets, so they agree on this
@@ -282,7 +282,7 @@ function react(name: string): Reaction<TotempgWork> {
     .with('Dequeued', () => (x, { body }) => onDequeued(x, body as Dequeued))
     .with('deliveryStall', () => x => onDeliveryStall(x))
     .with('Delivered', () => (x, { body }) => onDelivered(x, body as Delivered))
-    .with('Moved', () => (x, { body }) => onMoved(x, body as Moved))
+    .with('Moved', () => (x, { body }) => onTransitionalInstalled(x, body as TransitionalInstalled))
     .with('Installed', () => (x, { body }) => onInstalled(x, body as Installed))
     .with('SyncDone', () => x => onSyncDone(x))
     .otherwise(() => ignoring('not handled here'))
@@ -402,7 +402,7 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   }
 }
 
-function onMoved(x: TotempgWork, { ring, members }: Moved): void {
+function onTransitionalInstalled(x: TotempgWork, { ring, members }: TransitionalInstalled): void {
   const { config } = x
   if (x.asked(41, config.queues)) {
     enqueue(x, TransitionalEvent$({ kind: 'TransitionalEvent', ring, members }))
@@ -515,7 +515,7 @@ function showQueued(x: TotempgWork, event: RingEvent): void {
   } else {}
 }
 
-function passMessage(x: TotempgWork, of2: Mcasted): void {
+function passMessage(x: TotempgWork, of2: SequencedMessage): void {
   const { state } = x
   const it = of2.body
   matched: {
@@ -703,7 +703,12 @@ const rules: Rules<TotempgConfig, TotempgState> = {
   state: [
     { name: 'fragment', shape: { kind: 'int' }, durable: false },
     { name: 'open', shape: { kind: 'map', key: { kind: 'node' }, of: AssemblyShape }, durable: false },
-    { name: 'openThen', shape: { kind: 'map', key: { kind: 'node' }, of: AssemblyShape }, durable: false },
+    {
+      name: 'openThen',
+      source: 'openDuringSync',
+      shape: { kind: 'map', key: { kind: 'node' }, of: AssemblyShape },
+      durable: false,
+    },
     { name: 'synchronising', shape: { kind: 'bool' }, durable: false },
     { name: 'straggling', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'last', shape: { kind: 'option', of: PackedShape }, durable: false },
@@ -717,7 +722,15 @@ const rules: Rules<TotempgConfig, TotempgState> = {
 }
 
 export const Totempg: Machine<TotempgConfig, TotempgState, {
-  hears: Multicast | Sequenced | LookAhead | TakeDeliveries | Dequeued | Delivered | Moved | Installed | SyncDone,
+  hears: Multicast
+    | Sequenced
+    | LookAhead
+    | TakeDeliveries
+    | Dequeued
+    | Delivered
+    | TransitionalInstalled
+    | Installed
+    | SyncDone,
   emits: SendTogether
     | Send
     | DeliveriesStalled
@@ -745,7 +758,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
     TakeDeliveriesShape,
     DequeuedShape,
     DeliveredShape,
-    MovedShape,
+    TransitionalInstalledShape,
     InstalledShape,
     SyncDoneShape,
   ],

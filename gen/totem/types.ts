@@ -42,7 +42,7 @@ export type CpgReason = 'ByJoin' | 'ByLeave' | 'NodeDown' | 'NodeUp' | 'ProcDown
  */
 export type GroupPid = Rec & { readonly group: string; readonly pid: number }
 
-export type FragmentPlace = 'FirstFragment' | 'NextFragment' | 'LastFragment'
+export type FragmentPosition = 'FirstFragment' | 'NextFragment' | 'LastFragment'
 
 /**
  * A position in the total order of membership events: the ring, and the state exchange within it. A process may join or leave without
@@ -148,7 +148,7 @@ export type Payload =
     readonly kind: 'GroupFragment'
     readonly group: string
     readonly pid: number
-    readonly place: FragmentPlace
+    readonly place: FragmentPosition
     readonly body: string
     readonly size: number
   }
@@ -161,7 +161,7 @@ export type Payload =
     readonly whole: number
     readonly group: string
     readonly pid: number
-    readonly place: FragmentPlace
+    readonly place: FragmentPosition
     readonly body: string
     readonly size: number
   }
@@ -186,12 +186,12 @@ export type Bytes = string
 export type Body =
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
   | Rec & { readonly kind: 'Packet'; readonly pieces: List<Bytes>; readonly goesOn: number; readonly continues: number }
-  | Rec & { readonly kind: 'Old'; readonly of: Mcasted }
+  | Rec & { readonly kind: 'Old'; readonly of: SequencedMessage }
 
 /**
  * A message with its ring and sequence number. `ordinal` counts the sender's messages, and only helps in reading captures.
  */
-export type Mcasted = Rec & {
+export type SequencedMessage = Rec & {
   readonly ring: Ring
   readonly seq: number
   readonly ordinal: number
@@ -216,10 +216,14 @@ export type SendTogether = Rec & {
 }
 
 /** Up: a member's message, in the ring's order. */
-export type Delivered = Rec & { readonly kind: 'Delivered'; readonly of: Mcasted }
+export type Delivered = Rec & { readonly kind: 'Delivered'; readonly of: SequencedMessage }
 
 /** Up: the transitional configuration, and the regular one. */
-export type Moved = Rec & { readonly kind: 'Moved'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
+export type TransitionalInstalled = Rec & {
+  readonly kind: 'Moved'
+  readonly ring: Ring
+  readonly members: SortedSet<NodeId>
+}
 
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
@@ -310,9 +314,10 @@ export const GroupPidShape: RecordShape = {
   fields: [{ name: 'group', shape: { kind: 'text' } }, { name: 'pid', shape: { kind: 'int' } }],
 }
 
-export const FragmentPlaceShape: EnumShape = {
+export const FragmentPositionShape: EnumShape = {
   kind: 'enum',
   name: 'FragmentPlace',
+  source: 'FragmentPosition',
   cases: [
     { name: 'FirstFragment', fields: [] },
     { name: 'NextFragment', fields: [] },
@@ -469,7 +474,7 @@ export const PayloadShape: EnumShape = {
       fields: [
         { name: 'group', shape: { kind: 'text' } },
         { name: 'pid', shape: { kind: 'int' } },
-        { name: 'place', shape: FragmentPlaceShape },
+        { name: 'place', shape: FragmentPositionShape },
         { name: 'body', shape: { kind: 'text' } },
         { name: 'size', shape: { kind: 'int' } },
       ],
@@ -487,7 +492,7 @@ export const PayloadShape: EnumShape = {
         { name: 'whole', shape: { kind: 'int' } },
         { name: 'group', shape: { kind: 'text' } },
         { name: 'pid', shape: { kind: 'int' } },
-        { name: 'place', shape: FragmentPlaceShape },
+        { name: 'place', shape: FragmentPositionShape },
         { name: 'body', shape: { kind: 'text' } },
         { name: 'size', shape: { kind: 'int' } },
       ],
@@ -510,9 +515,10 @@ export const PayloadShape: EnumShape = {
 
 export const BytesShape: Shape = { kind: 'opaque', name: 'Bytes' }
 
-export const McastedShape: RecordShape = {
+export const SequencedMessageShape: RecordShape = {
   kind: 'record',
   name: 'Mcasted',
+  source: 'SequencedMessage',
   tag: false,
   get fields(): RecordShape['fields'] { return [
     { name: 'ring', shape: RingShape },
@@ -537,7 +543,7 @@ export const BodyShape: EnumShape = {
         { name: 'continues', shape: { kind: 'int' } },
       ],
     },
-    { name: 'Old', fields: [{ name: 'of', shape: McastedShape }] },
+    { name: 'Old', fields: [{ name: 'of', shape: SequencedMessageShape }] },
   ] },
 }
 
@@ -564,12 +570,13 @@ export const DeliveredShape: RecordShape = {
   kind: 'record',
   name: 'Delivered',
   tag: true,
-  fields: [{ name: 'of', shape: McastedShape }],
+  fields: [{ name: 'of', shape: SequencedMessageShape }],
 }
 
-export const MovedShape: RecordShape = {
+export const TransitionalInstalledShape: RecordShape = {
   kind: 'record',
   name: 'Moved',
+  source: 'TransitionalInstalled',
   tag: true,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
@@ -626,3 +633,11 @@ export const RegularShape: RecordShape = {
   tag: true,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
+
+// The serialised names, for programs that import them.
+export type FragmentPlace = FragmentPosition
+export const FragmentPlaceShape = FragmentPositionShape
+export type Mcasted = SequencedMessage
+export const McastedShape = SequencedMessageShape
+export type Moved = TransitionalInstalled
+export const MovedShape = TransitionalInstalledShape

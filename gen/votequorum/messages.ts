@@ -45,7 +45,7 @@ export type Settings_ = Rec & {
 export type Promises = 'Manual' | 'Corosync31'
 
 /** A node's record of another node or of itself. Only the votes of members count. */
-export type Standing = Rec & {
+export type NodeRecord = Rec & {
   readonly votes: number
   readonly expected: number
   readonly flags: SortedSet<Flag>
@@ -242,9 +242,10 @@ export const PromisesShape: EnumShape = {
   cases: [{ name: 'Manual', fields: [] }, { name: 'Corosync31', fields: [] }],
 }
 
-export const StandingShape: RecordShape = {
+export const NodeRecordShape: RecordShape = {
   kind: 'record',
   name: 'Standing',
+  source: 'NodeRecord',
   tag: false,
   fields: [
     { name: 'votes', shape: { kind: 'int' } },
@@ -494,11 +495,11 @@ export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
   return nodelistVotes(votes) === size(votes)
 }
 
-export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
+export function membersOf(known: SortedMap<NodeId, NodeRecord>): SortedMap<NodeId, NodeRecord> {
   return keepPairs(known, (n, s) => s.member)
 }
 
-export function votesOf(known: SortedMap<NodeId, Standing>): number {
+export function votesOf(known: SortedMap<NodeId, NodeRecord>): number {
   return sum(membersOf(known).values.map(s => s.votes), '96:49')
 }
 
@@ -530,3 +531,7 @@ export function deviceFits(s: Settings_): boolean {
   if (v === null) return false
   return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '123:20') >= 2)
 }
+
+// The serialised names, for programs that import them.
+export type Standing = NodeRecord
+export const StandingShape = NodeRecordShape

@@ -45,8 +45,8 @@ import {
   HoldShape,
   type Release,
   ReleaseShape,
-  type Speak,
-  SpeakShape,
+  type SyncTurn,
+  SyncTurnShape,
   type Turn,
   TurnShape,
 } from '../totem/sync.ts'
@@ -85,6 +85,8 @@ import {
   NoInfoShape,
   type NodeListChanged,
   NodeListChangedShape,
+  type NodeRecord,
+  NodeRecordShape,
   type NodeState,
   type PollDevice,
   PollDeviceShape,
@@ -116,8 +118,6 @@ import {
   ShutDownShape,
   type Speaking,
   SpeakingShape,
-  type Standing,
-  StandingShape,
   type TieBreaker,
   TieBreakerShape,
   type UnregisterDevice,
@@ -188,7 +188,7 @@ const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total
 const QuorumReported$ = maker<QuorumReported>('kind', 'verdict')
 const NodeListChanged$ = maker<NodeListChanged>('kind', 'ring', 'members')
 const NodeInfo$ = maker<Payload>('kind', 'about', 'votes', 'expected', 'flags')
-const Standing$ = maker<Standing>('votes', 'expected', 'flags', 'member')
+const NodeRecord$ = maker<NodeRecord>('votes', 'expected', 'flags', 'member')
 const Hold$ = maker<Hold>('kind', 'service')
 const Release$ = maker<Release>('kind', 'service')
 const Info$ = maker<Info>(
@@ -249,9 +249,9 @@ export interface VotequorumState {
   readonly barrier: number
   readonly settings: Settings_
   readonly ring: Ring
-  readonly known: SortedMap<NodeId, Standing>
+  readonly known: SortedMap<NodeId, NodeRecord>
   /** The last records of nodes that have left. Queries and votequorum_setvotes(3) use them. */
-  readonly departed: SortedMap<NodeId, Standing>
+  readonly departed: SortedMap<NodeId, NodeRecord>
   /** The members of the ring, and those of the one before. */
   readonly current: SortedSet<NodeId>
   readonly previous: SortedSet<NodeId>
@@ -263,7 +263,7 @@ export interface VotequorumState {
   readonly lowest: NodeId | null
   readonly highest: NodeId | null
   /** Whether last_man_standing is in effect. A node with more than one vote disables it. */
-  readonly standing: boolean
+  /** lastManActive */ readonly standing: boolean
   /** The expected votes as last configured. allow_downscale does not go below them. */
   readonly floor: number
   /**
@@ -306,8 +306,8 @@ function fresh(x: VotequorumGiven): VotequorumState {
     barrier: 0,
     settings: givenOfVotequorum(x),
     ring: Ring$({ rep: self, seq: 0 }),
-    known: mapOf<NodeId, Standing>([[self, newcomer(x)]]),
-    departed: emptyMap<NodeId, Standing>(),
+    known: mapOf<NodeId, NodeRecord>([[self, newcomer(x)]]),
+    departed: emptyMap<NodeId, NodeRecord>(),
     current: emptySet<NodeId>(),
     previous: emptySet<NodeId>(),
     quorum: 0,
@@ -369,7 +369,7 @@ function react(name: string): Reaction<VotequorumWork> {
   return match<string, Reaction<VotequorumWork>>(name)
     .with('start', () => x => onStart(x))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
-    .with('Speak', () => x => onSpeak(x))
+    .with('Speak', () => x => onSyncTurn(x))
     .with('Turn', () => (x, { body }) => onTurn(x, body as Turn))
     .with('Activate', () => (x, { body }) => onActivate(x, body as Activate))
     .with('Deliver', () => onlyFor(
@@ -426,7 +426,7 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
     73,
     merge(
       state.departed,
-      mapOf<NodeId, Standing>(
+      mapOf<NodeId, NodeRecord>(
         pairs(state.known).filter(([n, s]) => has(gone, n) && !has(s.flags, 'Leaving')).map(
           ([n, s]) => [n, alter(s, { member: false })] as const
         ),
@@ -435,7 +435,7 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
   )
   state.known = x.wrote(
     74,
-    mapOf<NodeId, Standing>(
+    mapOf<NodeId, NodeRecord>(
       pairs(state.known).filter(([n2, s2]) => !has(gone, n2) || has(s2.flags, 'Leaving')).map(
         ([n2, s2]) => [n2, has(gone, n2) ? alter(s2, { member: false }) : s2] as const
       ),
@@ -463,7 +463,7 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
   }
 }
 
-function onSpeak(x: VotequorumWork): void {
+function onSyncTurn(x: VotequorumWork): void {
   const { config } = x
   if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // this node does not wait for Speak
   sendSyncMessages(x)
@@ -960,7 +960,7 @@ function receiveNodeInfo(
     state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '396:17'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
-  state.known = x.wrote(27, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
+  state.known = x.wrote(27, put(state.known, peer, NodeRecord$({ votes, expected: theirs, flags, member: !leaves })))
   state.departed = x.wrote(28, dropKeys(state.departed, setOf<NodeId>([peer])))
   if (x.asked(29, votes > 1)) {
     state.standing = x.wrote(30, false)
@@ -1154,7 +1154,7 @@ function expectPoll(x: VotequorumWork, within2: number): void {
 }
 
 /** spec/votequorum/status.mu */
-function reportInfo(x: VotequorumWork, node: NodeId, s: Standing): void {
+function reportInfo(x: VotequorumWork, node: NodeId, s: NodeRecord): void {
   const { config, state } = x
   x.emit(Info$({
     kind: 'Info',
@@ -1230,9 +1230,9 @@ function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, nu
   return get(votes, self) ?? config.ownVotes
 }
 
-function newcomer(x: VotequorumGiven): Standing {
+function newcomer(x: VotequorumGiven): NodeRecord {
   const { config } = x
-  return Standing$({
+  return NodeRecord$({
     votes: ownVotes(x, config.votes),
     expected: expectedOf(givenOfVotequorum(x)),
     flags: waitsWith(x, config.twoNode) ? Flag$First$WaitingForAll : Flag$First,
@@ -1253,11 +1253,11 @@ function trackedExpected(x: VotequorumReading, s: Settings_): number {
         : Math.max(expectedOf(s), state.barrier)
 }
 
-function mine({ self, state }: VotequorumReading): Standing {
+function mine({ self, state }: VotequorumReading): NodeRecord {
   return valueAt(state.known, self, '167:27')
 }
 
-function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
+function members({ state }: VotequorumReading): SortedMap<NodeId, NodeRecord> {
   return membersOf(state.known)
 }
 
@@ -1368,7 +1368,7 @@ function refusal(x: VotequorumReading, name2: string): Answer {
 }
 
 /** spec/votequorum/status.mu */
-function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
+function stateOf({ state }: VotequorumReading, node: NodeId, s: NodeRecord): NodeState {
   return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
 }
 
@@ -1586,8 +1586,8 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
     { name: 'barrier', shape: { kind: 'int' }, durable: true },
     { name: 'settings', shape: SettingsShape, durable: false },
     { name: 'ring', shape: RingShape, durable: false },
-    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: StandingShape }, durable: false },
-    { name: 'departed', shape: { kind: 'map', key: { kind: 'node' }, of: StandingShape }, durable: false },
+    { name: 'known', shape: { kind: 'map', key: { kind: 'node' }, of: NodeRecordShape }, durable: false },
+    { name: 'departed', shape: { kind: 'map', key: { kind: 'node' }, of: NodeRecordShape }, durable: false },
     { name: 'current', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'previous', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'quorum', shape: { kind: 'int' }, durable: false },
@@ -1595,7 +1595,7 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
     { name: 'waiting', shape: { kind: 'bool' }, durable: false },
     { name: 'lowest', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'highest', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
-    { name: 'standing', shape: { kind: 'bool' }, durable: false },
+    { name: 'standing', source: 'lastManActive', shape: { kind: 'bool' }, durable: false },
     { name: 'floor', shape: { kind: 'int' }, durable: false },
     { name: 'syncing', shape: { kind: 'bool' }, durable: false },
     { name: 'heard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -1616,7 +1616,7 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
 
 export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   hears: Regular
-    | Speak
+    | SyncTurn
     | Turn
     | Activate
     | Deliver
@@ -1661,7 +1661,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   receives: [],
   hears: [
     RegularShape,
-    SpeakShape,
+    SyncTurnShape,
     TurnShape,
     ActivateShape,
     DeliverShape,

@@ -11,7 +11,6 @@ import { lanesHtml } from '../report/lanes.ts'
 import type { Story } from '../report/story.ts'
 import { type Mark, storyOfExcerpt } from '../report/story-of-excerpt.ts'
 import { type Rejected, tracksOf } from '../report/tracks/of-history.ts'
-import { loadSourceNames, type SourceNames } from '../spec-loader/source-names.ts'
 import { utcText } from '../trace/rechecks.ts'
 import type { Recording } from './conform/recordings.ts'
 import type { Verdict } from './conform/stored.ts'
@@ -69,10 +68,9 @@ export async function pageOf(
 ): Promise<string> {
   const { account, verdicts, followers } = replayed
   const { history } = account
-  const names = await loadSourceNames()
   const diagrams = [...followers].map(([recording, [excerpt]]) => {
     const isReplayed = verdicts.every(one => one.judgement === 'accepted') && excerpt?.cutAt === undefined
-    const story = recorded && !isReplayed ? recorded : storyOf(`Recording ${recording}`, recording, replayed, names)
+    const story = recorded && !isReplayed ? recorded : storyOf(`Recording ${recording}`, recording, replayed, 'named')
     const [from = 0, until = 0] = [story.steps[0]?.time, story.steps.at(-1)?.time]
     return { recording, from, until, page: draw('html', story) }
   })
@@ -120,8 +118,8 @@ function rejectedOf(history: History, verdict: Verdict | undefined): Rejected | 
   }
 }
 
-/** With `names`, nodes and signals are named as the operator and the specs know them. */
-function storyOf(title: string, recording: string, replayed: Replayed<Excerpt>, names?: SourceNames): Story {
+/** `named` nodes have the names that the operator knows, and not their ids. */
+function storyOf(title: string, recording: string, replayed: Replayed<Excerpt>, nodes?: 'named'): Story {
   const { history } = replayed.account
   const excerpts = replayed.followers.get(recording) ?? []
   const machines = new Map(history.machines.filter(one => one.recording === recording).map(one => [one.id, one]))
@@ -133,7 +131,7 @@ function storyOf(title: string, recording: string, replayed: Replayed<Excerpt>, 
     const last = marks.findLast(one => one.node === to && one.time <= at)
     return silentSince(history, key, at) !== undefined && (last?.isDown ?? true)
   }
-  const nameOf = names && ((id: number): string => machines.get(id)?.name ?? `node ${id}`)
+  const nameOf = nodes && ((id: number): string => machines.get(id)?.name ?? `node ${id}`)
   const omitted = excerpts.reduce((sum, one) => sum + one.total, 0) - steps.length
   const verdict = replayed.verdicts.find(one => one.recording === recording)
   const kinds = excerpts.some(one => one.isTail) ? 'repeated or early' : 'repeated'
@@ -143,7 +141,7 @@ function storyOf(title: string, recording: string, replayed: Replayed<Excerpt>, 
   ]
   const cutAt = excerpts.at(-1)?.cutAt ?? Number.POSITIVE_INFINITY
   return {
-    ...storyOfExcerpt(steps, { title, marks: marks.filter(one => one.time <= cutAt), isLost, nameOf, names }),
+    ...storyOfExcerpt(steps, { title, marks: marks.filter(one => one.time <= cutAt), isLost, nameOf }),
     text: notes.join('; '),
   }
 }

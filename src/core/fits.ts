@@ -1,4 +1,5 @@
 import { type EnumShape, type Field, isPlain, type Shape } from './shape.ts'
+import { sourceNameOf } from './source-names.ts'
 import { List, Rec, SortedMap, SortedSet } from './value.ts'
 
 /** Whether the shape contains a bounded integer at any depth. */
@@ -51,7 +52,7 @@ export function misfit(shape: Shape, value: unknown): string | undefined {
         ? (misfitItems(shape.key, value.keys) ?? misfitItems(shape.of, value.values))
         : 'not a map'
     case 'record':
-      if (!(value instanceof Rec)) return `not a ${shape.name}`
+      if (!(value instanceof Rec)) return `not a ${sourceNameOf(shape)}`
       return misfitFields(shape.tag ? shape.name : undefined, shape.fields, value)
     case 'enum':
       return misfitCase(shape, value)
@@ -85,7 +86,7 @@ function misfitFields(kind: string | undefined, fields: readonly Field[], value:
   if (kind !== undefined && of.kind !== kind) return `not a ${kind}`
   for (const field of fields) {
     const why = misfit(field.shape, of[field.name])
-    if (why !== undefined) return `${field.name}: ${why}`
+    if (why !== undefined) return `${sourceNameOf(field)}: ${why}`
   }
   return undefined
 }
@@ -98,5 +99,5 @@ function misfitCase(shape: EnumShape, value: unknown): string | undefined {
   }
   const kind = value instanceof Rec ? (value as Rec & { readonly kind?: unknown }).kind : undefined
   const found = shape.cases.find(one => one.name === kind)
-  return found ? misfitFields(found.name, found.fields, value as Rec) : `not a ${shape.name}`
+  return found ? misfitFields(found.name, found.fields, value as Rec) : `not a ${sourceNameOf(shape)}`
 }

@@ -7,29 +7,33 @@
 export type Shape =
   | { readonly kind: 'bool' | 'text' | 'duration' | 'float32' | 'node' }
   | { readonly kind: 'int'; readonly min?: number; readonly max?: number }
-  | { readonly kind: 'opaque'; readonly name: string }
+  | ({ readonly kind: 'opaque' } & Declared)
   | { readonly kind: 'option' | 'list' | 'set'; readonly of: Shape }
   | { readonly kind: 'map'; readonly key: Shape; readonly of: Shape }
   | RecordShape
   | EnumShape
 
-/** A record, or (with `tag`) a message, a signal or a timer: then the value carries its name in `kind`. */
-export interface RecordShape {
-  readonly kind: 'record'
+/** `CallFenceAgent as "Shoot"` has the `name` Shoot, which values, JSON and the wire carry, and the `source` name CallFenceAgent. */
+export interface Declared {
   readonly name: string
+  /** Absent if the declaration has one name. */
+  readonly source?: string
+}
+
+/** A record, or (with `tag`) a message, a signal or a timer: then the value carries its name in `kind`. */
+export interface RecordShape extends Declared {
+  readonly kind: 'record'
   readonly tag: boolean
   readonly fields: readonly Field[]
 }
 
 /** Cases without any payload are strings; when one case has a payload, all are records with `kind`. */
-export interface EnumShape {
+export interface EnumShape extends Declared {
   readonly kind: 'enum'
-  readonly name: string
-  readonly cases: readonly { readonly name: string; readonly fields: readonly Field[] }[]
+  readonly cases: readonly (Declared & { readonly fields: readonly Field[] })[]
 }
 
-export interface Field {
-  readonly name: string
+export interface Field extends Declared {
   readonly shape: Shape
 }
 

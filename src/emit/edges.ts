@@ -1,5 +1,7 @@
+import type { Declared } from '../core/shape.ts'
+import { sourceNameOf } from '../core/source-names.ts'
 import { statementsIn } from '../lang/interpret/walk.ts'
-import type { TBlock, THandler, TMachine, TRoutine } from '../lang/typed.ts'
+import type { TBlock, TMachine, TRoutine } from '../lang/typed.ts'
 
 /** A transition between two phases, with the inputs that may cause it, in source order. */
 interface Edge {
@@ -12,7 +14,7 @@ interface Edge {
  * The static phase graph. It has an edge from every phase of a handler to every phase that the handler, or a routine that it calls,
  * may enter. Guards are ignored, so some edges may be infeasible.
  */
-export function edgesOf(machine: TMachine): Edge[] {
+export function edgesOf(machine: TMachine, nameOf: (input: Declared) => string = sourceNameOf): Edge[] {
   const found = new Map<string, { from: string; to: string; inputs: string[] }>()
   for (const handler of machine.handlers) {
     // A machine starts once, in its first phase.
@@ -20,7 +22,7 @@ export function edgesOf(machine: TMachine): Edge[] {
     for (const to of targetPhases(handler.body)) {
       for (const from of phases) {
         const edge = found.get(`${from} ${to}`) ?? { from, to, inputs: [] }
-        const input = nameOf(handler)
+        const input = handler.shape ? nameOf(handler.shape) : handler.input
         if (!edge.inputs.includes(input)) edge.inputs.push(input)
         found.set(`${from} ${to}`, edge)
       }
@@ -28,11 +30,6 @@ export function edgesOf(machine: TMachine): Edge[] {
   }
   const order = (phase: string) => machine.phases.indexOf(phase)
   return [...found.values()].sort((a, b) => order(a.from) - order(b.from) || order(a.to) - order(b.to))
-}
-
-/** The name of a handler's input in the spec. */
-export function nameOf(handler: THandler): string {
-  return handler.shape?.name ?? handler.input
 }
 
 /** The targets of the `become` statements in a block and in the routines that it calls. */

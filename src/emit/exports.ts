@@ -33,10 +33,14 @@ export function generatedFor(name: string, home: TModule, context: Context, writ
 }
 
 function specifiersOf(name: string, home: TModule, context: Context): string[] {
-  const { of, names } = context.exportsOf(home.name)
+  const { of, names, released } = context.exportsOf(home.name)
   const types = (...all: (string | undefined)[]): string[] => (context.types ? all.map(one => `type ${one}`) : [])
   const type = home.types.find(one => one.name === name)
-  if (type) return [...types(of.get(type.shape)), of.get(`shape ${name}`) as string]
+  if (type) {
+    const both = (key: unknown): string[] =>
+      [of.get(key), released.get(of.get(key) as string)].flatMap(one => one ?? [])
+    return [...types(...both(type.shape)), ...both(`shape ${name}`)]
+  }
   const machine = home.machines.find(one => one.name === name)
   if (machine) {
     const parts = ['Config', ...(machine.phases.length > 0 ? ['Phase'] : []), 'State'].map(part => name + part)
@@ -45,4 +49,14 @@ function specifiersOf(name: string, home: TModule, context: Context): string[] {
   const fn = home.fns.find(one => one.name === name && isValueFunction(one))
   const value = of.get(fn ?? `const ${name}`)
   return value === undefined ? [] : [value]
+}
+
+/** Exports each type that has two names under its serialised name too, with its shape. */
+export function releasedNames(module: TModule, context: Context): Doc[] {
+  const { of, released } = context.exportsOf(module.name)
+  return module.types.flatMap(({ name, shape }) => {
+    const [type, constant] = [of.get(shape), of.get(`shape ${name}`)] as [string, string]
+    if (!released.has(type)) return []
+    return [`export type ${released.get(type)} = ${type}`, `export const ${released.get(constant)} = ${constant}`]
+  })
 }

@@ -1,5 +1,6 @@
 import type { Span } from '../core/diagnostic.ts'
 import { type EnumShape, isPlain, type RecordShape } from '../core/shape.ts'
+import { type Variant, variantOf } from '../core/source-names.ts'
 import { within as parts } from '../lang/interpret/walk.ts'
 import { positionOf } from '../lang/positions.ts'
 import type { TExpr, TFn, Type } from '../lang/typed.ts'
@@ -153,11 +154,16 @@ function emitRecord(
   body: Body,
 ): Code {
   const { file } = body
-  const declared = shape.kind === 'record' ? shape.fields : (shape.cases.find(one => one.name === name)?.fields ?? [])
+  const variant = variantOf(shape, name) as Variant
+  const declared = variant.fields
   const kind = shape.kind === 'record' ? (shape.tag ? shape.name : undefined) : name
   const fields: Doc[] = declared.map((field, i) => member(field.name, emitExpr(values[i] as TExpr, body)))
   const names = declared.map(field => field.name)
-  const make = file.maker(typeText(file, shape), name ?? shape.name, kind === undefined ? names : ['kind', ...names])
+  const make = file.maker(
+    typeText(file, shape),
+    file.context.nameOf(variant),
+    kind === undefined ? names : ['kind', ...names],
+  )
   return hugging(make, record(kind === undefined ? fields : [`kind: ${quoted(kind)}`, ...fields]))
 }
 

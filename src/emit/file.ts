@@ -1,5 +1,6 @@
 import type { Span } from '../core/diagnostic.ts'
-import type { Shape } from '../core/shape.ts'
+import type { Declared, Shape } from '../core/shape.ts'
+import { sourceNameOf } from '../core/source-names.ts'
 import { callsIn, expressionsOf } from '../lang/interpret/walk.ts'
 import type { Slot, TExpr, TFn, TMachine, TModule, TProgram, TRoutine } from '../lang/typed.ts'
 import type { Doc } from './layout.ts'
@@ -34,11 +35,16 @@ export class Context {
     return this.types && this.project === undefined
   }
 
+  /** The name for the types and functions that are generated from a declaration. A project has them under the serialised name. */
+  nameOf(declared: Declared): string {
+    return this.isShipped ? sourceNameOf(declared) : declared.name
+  }
+
   /** The generated names of a module's declarations. */
   exportsOf(module: string): Exports {
     const known = this.#exports.get(module)
     if (known) return known
-    const made = exportsOf(this.program.modules.get(module) as TModule)
+    const made = exportsOf(this.program.modules.get(module) as TModule, this)
     this.#exports.set(module, made)
     return made
   }
@@ -64,9 +70,11 @@ export class Context {
 interface Exports {
   readonly names: Names
   readonly of: ReadonlyMap<unknown, string>
+  /** For each type and shape that has two names, the one under which it was released. */
+  readonly released: ReadonlyMap<string, string>
 }
 
-function exportsOf(module: TModule): Exports {
+function exportsOf(module: TModule, context: Context): Exports {
   const names = new Names(reserved)
   const of = new Map<unknown, string>()
   for (const type of module.types) {
@@ -76,7 +84,21 @@ function exportsOf(module: TModule): Exports {
   for (const one of module.consts) of.set(`const ${one.name}`, names.claim(one.name))
   for (const fn of module.fns) of.set(fn, names.claim(fn.name))
   for (const one of module.machines) of.set(one, names.claim(one.name, `${one.name}Machine`))
-  return { names, of }
+  // The serialised names are claimed first, so that the released exports keep their meaning.
+  const released = new Map<string, string>()
+  for (const { name, shape } of module.types) {
+    const source = 'name' in shape && shape.name === name ? context.nameOf(shape) : name
+    if (source === name) continue
+    for (const [key, wanted] of [
+      [shape, source],
+      [`shape ${name}`, `${source}Shape`],
+    ] as const) {
+      const claimed = names.claim(wanted)
+      released.set(claimed, of.get(key) as string)
+      of.set(key, claimed)
+    }
+  }
+  return { names, of, released }
 }
 
 /** One generated file: its top-level names, and what it imports. */
@@ -109,7 +131,7 @@ export class File {
     this.context = context
     this.module = module
     // This is not the cached copy of the context, because the file adds private names later.
-    const { names, of } = exportsOf(module)
+    const { names, of } = exportsOf(module, context)
     this.names = names
     this.#own = new Map(of)
   }

@@ -81,8 +81,8 @@ export function emitRoutine(routine: TRoutine, file: File, names: MachineNames, 
  * `onJoinInGather`; `onJoin` for the only handler of an input, and for one that covers more phases than a name should
  * list.
  */
-export function handlerName(handler: THandler, machine: TMachine): string {
-  const name = `on${capital(handler.shape?.name ?? handler.input)}`
+export function handlerName(handler: THandler, machine: TMachine, file: File): string {
+  const name = `on${capital(handler.shape ? file.context.nameOf(handler.shape) : handler.input)}`
   const same = machine.handlers.filter(one => one.input === handler.input && one.shape?.name === handler.shape?.name)
   return same.length === 1 || handler.phases.length > 2 ? name : `${name}In${handler.phases.join('Or')}`
 }

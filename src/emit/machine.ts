@@ -10,7 +10,7 @@ import { block, bracketed, type Doc, group, hard, indent, join, line, lines, rec
 import { capital, property, quoted } from './names.ts'
 import { emitReact } from './reactions.ts'
 import { rangeChecked } from './stored-value.ts'
-import { comment, shapeDoc, typeText } from './types.ts'
+import { comment, fieldDoc, namesOf, shapeDoc, typeText } from './types.ts'
 
 /** Claims the top-level names of a machine's parts. `alone` means that it is the only machine in the file. */
 export function nameMachine(machine: TMachine, file: File, alone: boolean): MachineNames {
@@ -21,12 +21,12 @@ export function nameMachine(machine: TMachine, file: File, alone: boolean): Mach
   for (const fn of machine.fns) file.claim(fn, fn.name, `${fn.name}Of${own}`)
   for (const routine of machine.routines) file.claim(routine, routine.name, `${routine.name}Of${own}`)
   for (const handler of machine.handlers)
-    file.claim(handler, handlerName(handler, machine), `${handlerName(handler, machine)}Of${own}`)
+    file.claim(handler, handlerName(handler, machine, file), `${handlerName(handler, machine, file)}Of${own}`)
   for (const timer of machine.timers) {
     const { name, fields } = timer.shape
-    file.claim(`timer ${own} ${name}`, name, `${name}Timer`, `${name}TimerOf${own}`)
-    if (fields.length > 0)
-      file.claim(`timer type ${own} ${name}`, capital(name), `${capital(name)}Timer`, `${capital(name)}TimerOf${own}`)
+    const [value, type] = [file.context.nameOf(timer.shape), capital(file.context.nameOf(timer.shape))]
+    file.claim(`timer ${own} ${name}`, value, `${value}Timer`, `${value}TimerOf${own}`)
+    if (fields.length > 0) file.claim(`timer type ${own} ${name}`, type, `${type}Timer`, `${type}TimerOf${own}`)
   }
   for (const part of ['fresh', 'copy', 'settle', 'react', 'rules', 'settings', 'sites']) claim(`${part} ${own}`, part)
   return {
@@ -61,7 +61,7 @@ export function emitMachine(machine: TMachine, file: File, names: MachineNames):
 function interfaces(machine: TMachine, file: File, names: MachineNames): Doc[] {
   if (!file.context.types) return []
   const member = (field: Field & { readonly doc: readonly string[] }): Doc =>
-    documented(comment(field.doc), `readonly ${property(field.name)}: ${typeText(file, field.shape)}`)
+    documented(comment(field.doc), fieldDoc(file, field))
   const phases = machine.phases.map(quoted)
   const state: Doc[] = [
     ...(phases.length > 0 ? [`readonly phase: ${names.phase}`] : []),
@@ -86,7 +86,7 @@ function interfaces(machine: TMachine, file: File, names: MachineNames): Doc[] {
 function timerDoc(shape: RecordShape, doc: readonly Doc[], machine: TMachine, file: File): Doc {
   const name = file.own(`timer ${machine.name} ${shape.name}`)
   if (shape.fields.length === 0) {
-    const make = file.maker(file.useType('Named'), shape.name, ['kind'])
+    const make = file.maker(file.useType('Named'), file.context.nameOf(shape), ['kind'])
     const named = file.typed(`: ${file.useType('Named')}`)
     return documented(doc, [`const ${name}`, named, ` = ${make}({ kind: ${quoted(shape.name)} })`])
   }
@@ -112,7 +112,7 @@ function timerDoc(shape: RecordShape, doc: readonly Doc[], machine: TMachine, fi
       ...made,
       indent([
         { kind: 'line', flat: ' ' },
-        file.maker(type, shape.name, ['kind', ...shape.fields.map(field => field.name)]),
+        file.maker(type, file.context.nameOf(shape), ['kind', ...shape.fields.map(field => field.name)]),
         `({ kind: ${quoted(shape.name)}, ${members.join(', ')} })`,
       ]),
     ]),
@@ -210,7 +210,7 @@ function emitSettings(machine: TMachine, file: File, names: MachineNames): Doc {
       : ['x => ', block([...body.head(), ['return ', value.doc]])]
   }
   const fields = describe(machine).config.map(field =>
-    record([`name: ${quoted(field.name)}`, ['shape: ', shapeDoc(file, field.shape)], `optional: ${field.optional}`]),
+    record([...namesOf(file, field), ['shape: ', shapeDoc(file, field.shape)], `optional: ${field.optional}`]),
   )
   const defaults = machine.config.flatMap(field =>
     field.initial ? [[`${property(field.name)}: `, thunk(field.initial)] as Doc] : [],
@@ -259,7 +259,7 @@ function emitRules(machine: TMachine, file: File, names: MachineNames): Doc {
   const produce = file.useFrom('immer', 'produce')
   const state = describe(machine).state.map(field =>
     record([
-      `name: ${quoted(field.name)}`,
+      ...namesOf(file, field),
       ['shape: ', shapeDoc(file, field.shape)],
       `durable: ${field.durable}`,
       ...(field.phases ? [['phases: ', bracketed('[', field.phases.map(quoted), ']')]] : []),

@@ -1,13 +1,14 @@
 import path from 'node:path'
 import type { Span } from '../core/diagnostic.ts'
-import type { RecordShape } from '../core/shape.ts'
+import type { Declared, RecordShape } from '../core/shape.ts'
+import { sourceNameOf } from '../core/source-names.ts'
 import { show } from '../lang/elaborate/types.ts'
 import { formatExpr } from '../lang/format.ts'
 import { isForModels, isLibrary } from '../lang/library.ts'
 import { memberIndex } from '../lang/positions.ts'
 import type { Expr } from '../lang/tree.ts'
 import type { TField, TMachine, TProgram } from '../lang/typed.ts'
-import { edgesOf, nameOf } from './edges.ts'
+import { edgesOf } from './edges.ts'
 import { banner } from './module.ts'
 import type { Project } from './specifier.ts'
 
@@ -34,12 +35,12 @@ export function emitPage(machine: TMachine, project?: Project): string {
     `# ${machine.name}`,
     ...(machine.doc.length > 0 ? [machine.doc.join('\n')] : []),
     `A ${machine.kind} of ${style.home}.`,
-    ...diagram(machine),
+    ...diagram(machine, style),
     ...inputs(machine, style),
     ...configuration(machine, style),
-    ...state(machine),
-    ...timers(machine),
-    ...messagesAndSignals(machine),
+    ...state(machine, style),
+    ...timers(machine, style),
+    ...messagesAndSignals(machine, style),
   ]
   return `${parts.join('\n\n')}\n`
 }
@@ -49,6 +50,7 @@ interface Style {
   /** A link from gen/ to the machine. */
   readonly home: string
   readonly link: (span: Span) => string
+  readonly nameOf: (declared: Declared) => string
 }
 
 /** Muster's own pages link to files and not to lines, so that an edit of a handler leaves them unchanged. */
@@ -56,6 +58,7 @@ function shippedStyle({ file }: TMachine): Style {
   return {
     home: `[${file}](../${file})`,
     link: span => `[${path.posix.basename(span.file ?? file)}](../${span.file ?? file})`,
+    nameOf: sourceNameOf,
   }
 }
 
@@ -64,6 +67,7 @@ function projectStyle({ file, span: { line } }: TMachine): Style {
   return {
     home: `[${file}:${line}](../${file}#L${line})`,
     link: span => `[line ${span.line}](../${span.file ?? file}#L${span.line})`,
+    nameOf: declared => declared.name,
   }
 }
 
@@ -79,9 +83,9 @@ function section(title: string, head: readonly string[], rows: readonly (readonl
 
 const code = (text: string) => `\`${text}\``
 
-function diagram(machine: TMachine): string[] {
+function diagram(machine: TMachine, style: Style): string[] {
   if (machine.phases.length === 0) return []
-  const edges = edgesOf(machine).map(edge => `  ${edge.from} --> ${edge.to}: ${edge.inputs.join(', ')}`)
+  const edges = edgesOf(machine, style.nameOf).map(edge => `  ${edge.from} --> ${edge.to}: ${edge.inputs.join(', ')}`)
   const drawn = ['```mermaid', 'stateDiagram-v2', `  [*] --> ${machine.phases[0]}`, ...edges, '```']
   return ['## Phases', drawn.join('\n'), 'Every change of phase that the text allows; guards may rule some out.']
 }
@@ -91,14 +95,14 @@ function inputs(machine: TMachine, style: Style): string[] {
   const all = [
     ...machine.handlers.map(one => ({
       input: one.input,
-      name: nameOf(one),
+      name: one.shape ? style.nameOf(one.shape) : one.input,
       start: memberIndex(machine, one),
       phases: one.phases,
       cell: style.link(one.span),
     })),
     ...machine.ignores.map(one => ({
       input: one.input,
-      name: one.shape.name,
+      name: style.nameOf(one.shape),
       start: memberIndex(machine, one),
       phases: one.phases,
       cell: `ignored: ${one.reason ?? style.link(one.span)}`,
@@ -132,8 +136,8 @@ function meaning(field: TField): string {
 
 function configuration(machine: TMachine, style: Style): string[] {
   const rows = machine.config.map(field => [
-    code(field.name),
-    code(show(field.shape)),
+    code(style.nameOf(field)),
+    code(show(field.shape, style.nameOf)),
     initialText(machine, field.name, ['config']) || 'must be given',
     meaning(field),
   ])
@@ -142,10 +146,10 @@ function configuration(machine: TMachine, style: Style): string[] {
   return [...section('Configuration', ['setting', 'type', 'default', 'meaning'], rows), ...refusals]
 }
 
-function state(machine: TMachine): string[] {
+function state(machine: TMachine, style: Style): string[] {
   const rows = machine.state.map(field => [
-    code(field.name),
-    code(show(field.shape)),
+    code(style.nameOf(field)),
+    code(show(field.shape, style.nameOf)),
     initialText(machine, field.name, ['state', 'durable']),
     field.durable ? 'on disk' : field.phases ? `in ${field.phases.join(', ')}` : 'in memory',
     meaning(field),
@@ -153,22 +157,22 @@ function state(machine: TMachine): string[] {
   return section('State', ['field', 'type', 'at first', 'kept', 'meaning'], rows)
 }
 
-function timers(machine: TMachine): string[] {
+function timers(machine: TMachine, style: Style): string[] {
   const rows = machine.timers.map(timer => {
     const decl = machine.decl.parts.find(part => part.kind === 'timer' && part.name.text === timer.shape.name)
     const text = (expr: Expr | undefined) => (expr ? code(formatExpr(expr)) : '')
     const [least, most] = decl?.kind === 'timer' ? [text(decl.least), text(decl.most)] : ['', '']
-    return [code(signature(timer.shape)), most ? `${least} to ${most}` : least, timer.doc.join(' ')]
+    return [code(signature(timer.shape, style)), most ? `${least} to ${most}` : least, timer.doc.join(' ')]
   })
   return section('Timers', ['timer', 'fires after', 'meaning'], rows)
 }
 
-function signature(shape: RecordShape): string {
-  if (shape.fields.length === 0) return shape.name
-  return `${shape.name}(${shape.fields.map(field => `${field.name}: ${show(field.shape)}`).join(', ')})`
+function signature(shape: RecordShape, style: Style): string {
+  if (shape.fields.length === 0) return style.nameOf(shape)
+  return `${style.nameOf(shape)}(${shape.fields.map(field => `${style.nameOf(field)}: ${show(field.shape, style.nameOf)}`).join(', ')})`
 }
 
-function messagesAndSignals(machine: TMachine): string[] {
+function messagesAndSignals(machine: TMachine, style: Style): string[] {
   const inputShapes = (input: 'message' | 'signal') => {
     const shapes = [...machine.handlers, ...machine.ignores].flatMap(one =>
       one.input === input && one.shape ? [one.shape] : [],
@@ -176,7 +180,7 @@ function messagesAndSignals(machine: TMachine): string[] {
     return shapes.filter((shape, i) => shapes.indexOf(shape) === i)
   }
   const rows = (direction: string, shapes: readonly RecordShape[]) =>
-    shapes.map(shape => [direction, code(signature(shape))])
+    shapes.map(shape => [direction, code(signature(shape, style))])
   const all = [
     ...rows('receives', inputShapes('message')),
     ...rows('sends', machine.sends),

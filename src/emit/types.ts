@@ -1,4 +1,4 @@
-import { type EnumShape, type Field, isPlain, type Shape } from '../core/shape.ts'
+import { type Declared, type EnumShape, type Field, isPlain, type Shape } from '../core/shape.ts'
 import type { TModule, Type } from '../lang/typed.ts'
 import type { File } from './file.ts'
 import { bracketed, type Doc, group, hard, indent, join, line, record } from './layout.ts'
@@ -87,9 +87,15 @@ function declaration(file: File, name: string, shape: Shape): Doc {
 
 /** `Rec & { … }`, one field a line where it is long. */
 function fieldsDoc(file: File, kind: string | undefined, fields: readonly Field[]): Doc {
-  const all = fields.map(field => `readonly ${property(field.name)}: ${typeText(file, field.shape)}`)
+  const all = fields.map(field => fieldDoc(file, field))
   const members = kind === undefined ? all : [`readonly kind: ${quoted(kind)}`, ...all]
   return group([`${file.useType('Rec')} & {`, indent([line, join([ifFlat(';'), line], members)]), line, '}'])
+}
+
+/** A member of a type. Its key is the serialised name, which values have at run time, so a comment gives the spec's name. */
+export function fieldDoc(file: File, field: Field): string {
+  const name = file.context.nameOf(field)
+  return `${name === field.name ? '' : `/** ${name} */ `}readonly ${property(field.name)}: ${typeText(file, field.shape)}`
 }
 
 /** A separator that is printed only if the group stays on one line. */
@@ -160,12 +166,18 @@ export function shapeDoc(file: File, shape: Shape): Doc {
   return file.shapeName(shape) ?? shapeBody(file, shape, false)
 }
 
+/** The members of a shape that name a declaration. The code in a project has only the serialised name. */
+export function namesOf(file: File, { name, source }: Declared): string[] {
+  const hasSource = source !== undefined && file.context.project === undefined
+  return [`name: ${quoted(name)}`, ...(hasSource ? [`source: ${quoted(source)}`] : [])]
+}
+
 function shapeBody(file: File, shape: Shape, lazy: boolean): Doc {
   const kind = `kind: ${quoted(shape.kind)}`
   const fieldsOf = (fields: readonly Field[]) =>
     bracketed(
       '[',
-      fields.map(field => record([`name: ${quoted(field.name)}`, ['shape: ', shapeDoc(file, field.shape)]])),
+      fields.map(field => record([...namesOf(file, field), ['shape: ', shapeDoc(file, field.shape)]])),
       ']',
     )
   const lazyMember = (name: string, value: Doc): Doc =>
@@ -186,7 +198,7 @@ function shapeBody(file: File, shape: Shape, lazy: boolean): Doc {
         ...(shape.max === undefined ? [] : [`max: ${shape.max}`]),
       ])
     case 'opaque':
-      return record([kind, `name: ${quoted(shape.name)}`])
+      return record([kind, ...namesOf(file, shape)])
     case 'option':
     case 'list':
     case 'set':
@@ -194,15 +206,10 @@ function shapeBody(file: File, shape: Shape, lazy: boolean): Doc {
     case 'map':
       return record([kind, ['key: ', shapeDoc(file, shape.key)], ['of: ', shapeDoc(file, shape.of)]])
     case 'record':
-      return record([
-        kind,
-        `name: ${quoted(shape.name)}`,
-        `tag: ${shape.tag}`,
-        lazyMember('fields', fieldsOf(shape.fields)),
-      ])
+      return record([kind, ...namesOf(file, shape), `tag: ${shape.tag}`, lazyMember('fields', fieldsOf(shape.fields))])
     case 'enum': {
-      const cases = shape.cases.map(one => record([`name: ${quoted(one.name)}`, ['fields: ', fieldsOf(one.fields)]]))
-      return record([kind, `name: ${quoted(shape.name)}`, lazyMember('cases', bracketed('[', cases, ']'))])
+      const cases = shape.cases.map(one => record([...namesOf(file, one), ['fields: ', fieldsOf(one.fields)]]))
+      return record([kind, ...namesOf(file, shape), lazyMember('cases', bracketed('[', cases, ']'))])
     }
     default:
       return record([kind])

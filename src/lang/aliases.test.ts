@@ -35,7 +35,7 @@ test('released paths forward to the generated code, and internal modules have no
   expect([...files.keys()]).toEqual(['library/index.ts', 'library/old.ts', 'library/new/main.ts'])
   expect(files.get('library/old.ts')?.split('\n').slice(2, -1)).toEqual([
     `export * from '../new/main.ts'`,
-    `export { type Point, PointShape } from '../inner.ts'`,
+    `export { type Spot, type Point, SpotShape, PointShape } from '../inner.ts'`,
     `export { zero as origin } from '../inner.ts'`,
     `export { double as twice } from '../inner.ts'`,
   ])

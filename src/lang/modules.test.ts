@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { generatedFiles } from '../emit/files.ts'
 import { emitModule } from '../emit/module.ts'
 import { loadGenerated } from '../emit/testing/load.ts'
 import { tlaOf } from '../emit/tla/of-model.ts'
@@ -25,14 +26,16 @@ function programOf(texts: Record<string, string>): TProgram {
   return check(filesOf(texts)).program as TProgram
 }
 
-/** The generated code and the TLA+ of the model `M`, without comments, positions, hashes and quoted source. */
+const project = { ending: '.js', unchecked: false } as const
+
+/** The generated code of a project and the TLA+ of the model `M`, without comments, positions, hashes and quoted source. */
 function outputOf(program: TProgram, module: string): string {
   const machines = machinesOf(program)
   const tla = tlaOf(modelsOf(program).get('M') as TModel, program, name =>
     interpretMachine(machines.get(name) as TMachine, program),
   )
   expect(tla).not.toHaveProperty('refused')
-  const code = emitModule(program.modules.get(module) as TModule, program, { types: true })
+  const code = emitModule(program.modules.get(module) as TModule, program, { types: true, project })
   return `${code}${Object.values(tla).join('\n')}`
     .replace(
       /\/\*\*[\s\S]*?\*\/|\(\*[\s\S]*?\*\)|\\\*.*|(text|hash): '.*'.*|(line|column): \d+|file(: '.*?')?,|'[\w/.:]*\d+:\d+'/g,
@@ -88,9 +91,33 @@ scenario "s" on M { run ‹Go Push›(‹count n›: 1) at 1  fire ‹retry agai
   const released = (text: string) => text.replace(/[«‹]\w+ (\w+)[»›]/g, '$1')
   const renamed = (text: string) => text.replace(/«(\w+) (\w+)»/g, '$1 as "$2"').replace(/‹(\w+) \w+›/g, '$1')
 
-  test.each([renamed, released])('change neither generated code nor TLA+, whichever name a user spells', spell => {
-    const before = outputOf(programOf({ a: released(library), b: released(user) }), 'a')
-    expect(outputOf(programOf({ a: renamed(library), b: spell(user) }), 'a')).toBe(before)
+  test.each([renamed, released])(
+    'change neither the code of a project nor TLA+, whichever name a user spells',
+    spell => {
+      const before = outputOf(programOf({ a: released(library), b: released(user) }), 'a')
+      expect(outputOf(programOf({ a: renamed(library), b: spell(user) }), 'a')).toBe(before)
+    },
+  )
+
+  test("give Muster's own types and tags the source names, and keep the serialised ones as exports", () => {
+    const files = generatedFiles(programOf({ a: renamed(library) }))
+    expect(files.get('a.ts')).toContain(
+      "export type Go = Rec & { readonly kind: 'Push'; /** count */ readonly n: number }",
+    )
+    expect(files.get('a.ts')).toContain('export type Push = Go\nexport const PushShape = GoShape\n')
+    expect(files.get('tags.ts')).toContain("{\n  Dot: 'Speck',\n  Go: 'Push',\n  Ping: 'Knock',\n  retry: 'again',\n}")
+    expect(files.get('mate.md')).toContain('| hears | `Go(count: int)` |')
+  })
+
+  test('one source name cannot stand for two tags', () => {
+    const program = programOf({ a: 'signal Go as "Push"', b: 'signal Go as "Pull"' })
+    expect(() => generatedFiles(program)).toThrow('Go has two serialised names, "Push" and "Pull"')
+  })
+
+  test('are not those of type errors', () => {
+    expect(errorsOf({ a: 'type Point as "Spot" = { x: int }  const c: Point = 1' })).toEqual([
+      'spec/a.mu:1 `c` is int, but Point is expected',
+    ])
   })
 
   test.each([

@@ -1,4 +1,5 @@
 import type { AnyMachine, Site } from '../core/machine.ts'
+import { sourceNameIn } from '../core/source-names.ts'
 import type { SiteCounts } from '../explore/results/coverage.ts'
 import type { Report } from '../explore/results/report.ts'
 import { count } from './check-text.ts'
@@ -22,8 +23,13 @@ export function coverageOf(machines: readonly AnyMachine[], reports: readonly Re
       const here = one.neverTaken.filter(it => it.machine === machine.name).map(it => it.input)
       return left ? left.filter(input => here.includes(input)) : here
     }, undefined)
+    const inputs = [...machine.receives, ...machine.hears, ...machine.timers]
     return [
-      { machine, counts: { held: sum('held'), failed: sum('failed'), made: sum('made') }, untaken: untaken ?? [] },
+      {
+        machine,
+        counts: { held: sum('held'), failed: sum('failed'), made: sum('made') },
+        untaken: (untaken ?? []).map(name => sourceNameIn(inputs, name)),
+      },
     ]
   })
 }

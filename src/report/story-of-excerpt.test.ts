@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
+import { Executor } from '../../gen/cluster/executor.ts'
 import { rec, setOf } from '../core/value.ts'
-import { loadSourceNames } from '../spec-loader/source-names.ts'
 import { Excerpt } from './excerpt.ts'
 import { storyOfExcerpt } from './story-of-excerpt.ts'
 import { valueText } from './value-text.ts'
 
-const nodes = [1, 2].map(self => ({ self, stack: { machines: [{ name: 'Evs' }] } }))
+const nodes = [1, 2].map(self => ({ self, stack: { machines: [{ ...Executor, name: 'Evs' }] } }))
 const job = rec({ name: 'web', number: null, task: 'monitor', interval: 10_000, expected: 0 })
 const stateAt = hop => [{ phase: 'Operational', members: setOf([1, 2]), hop }]
 
@@ -39,7 +39,7 @@ const stepsOf = (excerpt, more = {}) =>
 test('twelve idle hours add no step, and a failed monitor is drawn with the state of its time', () => {
   const steps = stepsOf(excerptOf(12 * 3600))
   expect(steps.map(one => one.takes?.sent)).toEqual([undefined, undefined, 0, undefined, undefined, undefined, 5])
-  expect(steps[4].text).toBe('00:00:50.000Z node 1: Ended(monitor of web, code 7)')
+  expect(steps[4].text).toBe('00:00:50.000Z node 1: AgentExited(monitor of web, code 7)')
   expect(steps[4].pictures[0].fields).toEqual({ 'Evs.hop': '50' })
   expect(steps[6]).toMatchObject({ kind: 'lose', text: '11:59:59.000Z node 2: Token to node 1 is lost' })
 })
@@ -55,8 +55,8 @@ test('a drawing of all steps is cut at its limit', () => {
   expect(excerptOf(6000, { allSteps: true })).toMatchObject({ total: 10_000, cutAt: 5_000_000 })
 })
 
-test('names are those of the operator and the spec', async () => {
-  const steps = stepsOf(excerptOf(60), { names: await loadSourceNames(), nameOf: id => `host${id}` })
+test('names are those of the operator and the spec', () => {
+  const steps = stepsOf(excerptOf(60), { nameOf: id => `host${id}` })
   expect(steps[4].text).toBe('00:00:50.000Z host1: AgentExited(monitor of web, code 7)')
 })
 

@@ -1,11 +1,11 @@
 import type { Named, NodeId } from '../core/machine.ts'
+import { nameIn, stateShape } from '../core/source-names.ts'
 import type { NodeState } from '../core/stack.ts'
 import { same } from '../core/value.ts'
 import type { Step } from '../history/step.ts'
-import type { SourceNames } from '../spec-loader/source-names.ts'
 import { type Excerpted, phaseOf } from './excerpt.ts'
 import type { Story, StoryStep } from './story.ts'
-import { type Printing, valueText } from './value-text.ts'
+import { namedText, type Printing, valueText } from './value-text.ts'
 
 /** A moment at which the drawing of a node breaks off. Unless the node `isDown`, it may have kept running. */
 export interface Mark {
@@ -20,9 +20,8 @@ export interface Setting {
   readonly marks: readonly Mark[]
   /** Whether a message that no trace shows as received was lost, rather than unrecorded. */
   readonly isLost: (to: NodeId, sentAt: number) => boolean
-  /** Without these two, nodes have their ids and everything else its serialised name. */
+  /** Without it, nodes have their ids. */
   readonly nameOf?: ((node: NodeId) => string) | undefined
-  readonly names?: SourceNames | undefined
 }
 
 /** The fields of a node as its latest picture has them. */
@@ -36,14 +35,13 @@ const longestText = 400
 
 /** Converts the steps of an excerpt to a `Story` that stays small: a picture has only the fields that changed, and long values are cut. */
 export function storyOfExcerpt(kept: readonly Excerpted[], setting: Setting): Story {
-  const { title, isLost, names, nameOf = id => `node ${id}` } = setting
+  const { title, isLost, nameOf = id => `node ${id}` } = setting
   const nodes = [...new Set(kept.map(one => one.step.node.self))].sort((a, b) => a - b)
   const stacks = new Set(kept.map(one => one.step.node.stack))
-  const hidesCib = [...stacks].some(({ machines }) =>
-    machines.some(one => /^(?:ControllerWords|RemoteExecutor)$/.test(one.name)),
-  )
-  const printing: Printing = { names, hidesCib }
-  const print = (value: unknown): string => valueText(value, printing, longestText)
+  const machines = [...stacks].flatMap(one => one.machines)
+  const hidesCib = machines.some(one => /^(?:ControllerWords|RemoteExecutor)$/.test(one.name))
+  const printing: Printing = { machines, hidesCib }
+  const print = (value: Named): string => namedText(value, printing, longestText)
   const marks = setting.marks.filter(one => nodes.includes(one.node) && one.time >= (kept[0]?.step.time ?? 0))
   const pending = marks.sort((a, b) => b.time - a.time)
   const [steps, rows, pictured] = [
@@ -101,7 +99,7 @@ export function storyOfExcerpt(kept: readonly Excerpted[], setting: Setting): St
     })
     for (const { to, message } of missed.filter(({ to }) => nodes.includes(to) && isLost(to, time))) {
       const lost = { sent: rows.get(one) ?? -1, from: at, to: nodes.indexOf(to), name: print(message) }
-      row(node.self, time, 'lose', `${nameIn(message, printing)} to ${nameOf(to)} is lost`, { takes: lost })
+      row(node.self, time, 'lose', `${nameIn(machines, message)} to ${nameOf(to)} is lost`, { takes: lost })
     }
   }
   markBefore(Number.POSITIVE_INFINITY)
@@ -128,20 +126,20 @@ function pictureOf(
   const last = pictured.get(node.self)?.stretch === stretch ? pictured.get(node.self) : undefined
   const texts = last?.texts ?? new Map<string, string>()
   const [fields, changes] = [{} as Record<string, string>, [] as string[]]
-  const sourceOf = (machine: string, name: string): string => printing.names?.member(machine, name) ?? name
-  for (const [i, { name: machine }] of node.stack.machines.entries()) {
+  for (const [i, machine] of node.stack.machines.entries()) {
     const [now, then, before] = [result.state, last?.state, step.before].map(
       one => one?.[i] as Record<string, unknown> | undefined,
     )
     for (const [name, value] of now === then ? [] : Object.entries(now ?? {})) {
       if (then && then[name] === value) continue
-      const label = `${machine}.${sourceOf(machine, name)}`
-      const text = name === 'phase' ? sourceOf(machine, String(value)) : valueText(value, printing, longestText, name)
+      const field = stateShape(machine).fields.find(one => one.name === name)
+      const label = `${machine.name}.${field?.source ?? name}`
+      const text = valueText(value, printing, longestText, field)
       if (texts.get(label) === text) continue
       // Steps that are left out have changed fields too, and those are no changes of this one.
       if (last && before && !same(before[name], value))
         changes.push(
-          `${label}: ${then?.[name] === before[name] ? texts.get(label) : valueText(before[name], printing, longestText, name)} → ${text}`,
+          `${label}: ${then?.[name] === before[name] ? texts.get(label) : valueText(before[name], printing, longestText, field)} → ${text}`,
         )
       texts.set(label, text)
       fields[label] = text
@@ -150,7 +148,7 @@ function pictureOf(
   pictured.set(node.self, { stretch, state: result.state, texts })
   // The lowest machine that has phases colours the lane.
   const lowest = node.stack.machines.findIndex((_, i) => phaseOf(result.state, i) !== undefined)
-  const phase = sourceOf(node.stack.machines[lowest]?.name ?? '', phaseOf(result.state, lowest) ?? '')
+  const phase = phaseOf(result.state, lowest) ?? ''
   return { changes, pictures: [{ node: at, up: true, phase, fields, partial: last !== undefined }] }
 }
 
@@ -171,27 +169,19 @@ function textOf({ input, result, isStop }: Step, printing: Printing, nameOf: (no
     .map(one => `, emits ${one}`)
     .join('')}${more}`
   if (input.kind === 'start') return `starts${out}`
-  if (input.kind === 'message') return `receives ${nameIn(input.message, printing)} from ${nameOf(input.from)}${out}`
+  if (input.kind === 'message')
+    return `receives ${nameIn(printing.machines, input.message)} from ${nameOf(input.from)}${out}`
   return briefly(input.kind === 'timer' ? input.timer : input.signal, printing) + out
 }
 
 function briefly(signal: Named, printing: Printing): string {
   const { job, ending } = signal as { job?: Record<string, unknown> | null; ending?: { code?: number } | null }
   if (job?.task === undefined) {
-    const whole = valueText(signal, printing, 60)
-    return whole.endsWith('…') ? nameIn(signal, printing) : whole
+    const whole = namedText(signal, printing, 60)
+    return whole.endsWith('…') ? nameIn(printing.machines, signal) : whole
   }
   const subject = valueText(`${job.task} of ${job.name}${job.number === null ? '' : `:${job.number}`}`, printing, 120)
-  return `${nameIn(signal, printing)}(${subject}${ending ? `, code ${ending.code}` : ''})`
-}
-
-function nameIn(value: Named, { names }: Printing): string {
-  return (
-    names?.record(
-      value.kind,
-      Object.keys(value).filter(one => one !== 'kind'),
-    )[0] ?? value.kind
-  )
+  return `${nameIn(printing.machines, signal)}(${subject}${ending ? `, code ${ending.code}` : ''})`
 }
 
 const clockOf = (time: number): string => new Date(time % 86_400_000).toISOString().slice(11)

@@ -1,4 +1,4 @@
-import { show } from '../explore/model/difference.ts'
+import { showField, showIn } from '../explore/model/difference.ts'
 import type { Finding } from '../explore/results/report.ts'
 import { changesOf, textOf } from '../explore/results/step-text.ts'
 import type { Locals } from '../explore/state/locals.ts'
@@ -72,7 +72,8 @@ function snapshotOf(locals: Locals, local: number): NodeSnapshot {
   const fields = machines.flatMap((machine, m) =>
     Object.entries(state[m] as object)
       .filter(([name]) => name !== 'phase')
-      .map(([name, value]) => [machines.length > 1 ? `${machine.name}.${name}` : name, show(value)] as const),
+      .map(([name, value]) => showField(machine, name, value))
+      .map(([name, text]) => [machines.length > 1 ? `${machine.name}.${name}` : name, text] as const),
   )
   const phase = state.find(one => one.phase !== undefined)?.phase ?? ''
   return { up, phase, fields: Object.fromEntries(fields) }
@@ -140,8 +141,10 @@ class InFlightMessages {
   }
 
   #name(to: number, input: number): string {
-    const one = (this.#space.parts.locals[to] as Locals).inputs.at(input).input
-    return one.kind === 'message' ? show(one.message) : one.kind === 'signal' ? show(one.signal) : one.kind
+    const { inputs, node } = this.#space.parts.locals[to] as Locals
+    const one = inputs.at(input).input
+    if (one.kind !== 'message' && one.kind !== 'signal') return one.kind
+    return showIn(node.stack.machines, one.kind === 'message' ? one.message : one.signal)
   }
 
   /** The messages that are in flight in `next` but were not before. `removed` is the message that the step consumed. */

@@ -5,7 +5,7 @@ import { type Node, whyCheckerOnly } from '../core/stack.ts'
 import { rec, type Value } from '../core/value.ts'
 import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
-import { show } from '../explore/model/difference.ts'
+import { show, showField } from '../explore/model/difference.ts'
 import { type Environment, evaluate } from '../lang/interpret/evaluate.ts'
 import type { TAct, TExpr, TModel, TProgram, TScenario } from '../lang/typed.ts'
 import type { Transmission } from './fault.ts'
@@ -225,7 +225,8 @@ function environment(player: Player, seen: Map<string, string>): Environment {
       const { stack } = player.nodes.find(one => one.self === node) as Node
       const index = stack.machines.findIndex(one => one.name === machine)
       const value = (sim.state(node)[index] as unknown as Readonly<Record<string, Value>>)[name] as Value
-      seen.set(`${node}.${machine}.${name}`, show(value))
+      const [label, text] = showField(stack.machines[index] as AnyMachine, name, value)
+      seen.set(`${node}.${machine}.${label}`, text)
       return value
     },
     viewConfig: (node, machine) => {

@@ -1,4 +1,5 @@
 import type { AnyMachine, Site } from '../../../src/core/machine.ts'
+import { sourceNameIn } from '../../../src/core/source-names.ts'
 import { type Node, type NodeState, type NodeStep, nodeStep } from '../../../src/core/stack.ts'
 import { changedFields, encodeEffects, type OutsideInput } from '../../../src/trace/events.ts'
 import type { Event, TraceEffect } from '../../../src/trace/format.ts'
@@ -90,7 +91,7 @@ function differingEffect(
     const difference = firstDifference(expected as unknown as Json, actual as unknown as Json)
     const inner = difference?.path ?? []
     return {
-      why: `${describeEffect(actual)} differs from the spec in ${inner.join('.') || 'content'}`,
+      why: `${describeEffect(node, actual)} differs from the spec in ${inner.join('.') || 'content'}`,
       path: [...path, ...inner],
       expected: show(difference?.expected),
       found: show(difference?.found),
@@ -101,17 +102,17 @@ function differingEffect(
   const omitted = expected && (!actual || recorded.slice(at).every(one => !equal(one, expected)))
   if (omitted)
     return {
-      why: `the spec expects ${describeEffect(expected)} here; the trace has ${actual ? describeEffect(actual) : 'nothing more'}`,
+      why: `the spec expects ${describeEffect(node, expected)} here; the trace has ${actual ? describeEffect(node, actual) : 'nothing more'}`,
       path,
-      expected: describeEffect(expected),
-      found: actual ? describeEffect(actual) : 'nothing',
+      expected: describeEffect(node, expected),
+      found: actual ? describeEffect(node, actual) : 'nothing',
       ...siteOf(lastTrueCondition(evaluated, indexOf(node, expected.machine))),
     }
   return {
-    why: `${describeEffect(actual as TraceEffect)} is not what the spec does here`,
+    why: `${describeEffect(node, actual as TraceEffect)} is not what the spec does here`,
     path,
-    expected: expected ? describeEffect(expected) : 'nothing more',
-    found: describeEffect(actual as TraceEffect),
+    expected: expected ? describeEffect(node, expected) : 'nothing more',
+    found: describeEffect(node, actual as TraceEffect),
     ...siteOf(failedCondition(evaluated, indexOf(node, (actual as TraceEffect).machine))),
   }
 }
@@ -137,7 +138,7 @@ function differingField(
         one => one.machine === index && one.site.kind === 'assign' && one.site.field === name,
       )
       return {
-        why: `${field} differs from the spec after this step`,
+        why: `${machine.name}.${sourceNameIn(machine.state, name)} differs from the spec after this step`,
         path: actual === undefined ? ['digest'] : ['changed', field],
         expected: show(expected ?? old()),
         found: actual === undefined ? 'unchanged' : show(actual),
@@ -186,8 +187,9 @@ function payloadName(effect: TraceEffect): unknown {
   return typeof carried === 'object' && carried !== null && 'kind' in carried ? carried.kind : undefined
 }
 
-function describeEffect(effect: TraceEffect): string {
-  const name = String(payloadName(effect))
+function describeEffect(node: Node, effect: TraceEffect): string {
+  const { sends = [], emits = [], timers = [] } = node.stack.machines[indexOf(node, effect.machine)] ?? {}
+  const name = sourceNameIn([...sends, ...emits, ...timers], String(payloadName(effect)))
   switch (effect.kind) {
     case 'send':
       return `${name} sent to ${effect.to.join(', ') || 'no node'}`

@@ -1,5 +1,6 @@
 import { durableComparator } from '../../../src/core/durable.ts'
 import { Breach, type Named, type NodeId } from '../../../src/core/machine.ts'
+import { sourceNameIn } from '../../../src/core/source-names.ts'
 import {
   initialState,
   type Node,
@@ -195,7 +196,7 @@ export function beginIncarnation(
 
   function whyDisabled({ input, machine }: OutsideInput): string | undefined {
     if (input.kind === 'timer' && machine !== undefined && !state[machine]?.armed.has(input.timer as Named))
-      return `the timer ${input.timer.kind} is not armed`
+      return `the timer ${sourceNameIn(node.stack.machines[machine]?.timers, input.timer.kind)} is not armed`
     if (takers(node.stack, input).length === 0) return `${node.stack.name} has no handler for it`
     return undefined
   }

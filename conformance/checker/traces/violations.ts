@@ -1,4 +1,5 @@
 import type { AnyMachine, MachineState, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { nameIn, sourceNameOf } from '../../../src/core/source-names.ts'
 import { show } from '../../../src/explore/model/difference.ts'
 import type { Violation } from './property-checker.ts'
 
@@ -13,12 +14,14 @@ export function failedAssertion(
   state: MachineState,
 ): Violation {
   // Show the value of the first field that the assertion mentions.
-  const field = site?.text.match(/\w+/g)?.find(word => machine.state.some(one => one.name === word))
-  const value =
-    field === undefined ? '' : `, with ${field} = ${show((state as unknown as Fields)[field]).slice(0, 600)}`
+  const words = site?.text.match(/\w+/g) ?? []
+  const [field] = words.flatMap(word => machine.state.filter(one => one.name === word || one.source === word))
+  const value = field
+    ? `, with ${sourceNameOf(field)} = ${show((state as unknown as Fields)[field.name], field.shape).slice(0, 600)}`
+    : ''
   return {
     property,
-    why: `the monitor ${machine.name} rejects ${signal.kind} at node ${at}${site ? ` (${site.text})` : ''}${value}`,
+    why: `the monitor ${machine.name} rejects ${nameIn([machine], signal)} at node ${at}${site ? ` (${site.text})` : ''}${value}`,
     ...(site && { site }),
   }
 }

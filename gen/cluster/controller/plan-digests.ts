@@ -3,7 +3,7 @@
 import { external } from '../../../src/core/ops.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import type { Rec, SortedMap, SortedSet } from '../../../src/core/value.ts'
-import { type Deed, DeedShape } from '../../cluster/steps.ts'
+import { type StepCommand, StepCommandShape } from '../../cluster/steps.ts'
 
 /**
  * Verifies that all members have computed the same plans.
@@ -14,13 +14,16 @@ import { type Deed, DeedShape } from '../../cluster/steps.ts'
  */
 
 /** The part of a step that members compare. Changing it changes the protocol. */
-export type DigestedStep = Rec & { readonly command: Deed; readonly after: SortedSet<number> }
+export type DigestedStep = Rec & { readonly command: StepCommand; readonly after: SortedSet<number> }
 
 export const DigestedStepShape: RecordShape = {
   kind: 'record',
   name: 'DigestedStep',
   tag: false,
-  fields: [{ name: 'command', shape: DeedShape }, { name: 'after', shape: { kind: 'set', of: { kind: 'int' } } }],
+  fields: [
+    { name: 'command', shape: StepCommandShape },
+    { name: 'after', shape: { kind: 'set', of: { kind: 'int' } } },
+  ],
 }
 
 /** Limits the rate of new rings if the difference persists. */

@@ -21,7 +21,7 @@ import { isMonitorEntry, lastAction, showsFailure } from '../../cluster/history-
 import { type Cluster, type RoleConfirmation, RoleConfirmationShape } from '../../cluster/messages.ts'
 import { type Instance, InstanceShape, nodeHistoryOf } from '../../cluster/outcomes.ts'
 import { isOnline } from '../../cluster/peers.ts'
-import type { History, Outcome } from '../../policy/cib.ts'
+import type { History, OpHistoryEntry } from '../../policy/cib.ts'
 import { roleShownBy, statusDone, taskStart } from '../../policy/ocf.ts'
 import { stopped } from '../../policy/state.ts'
 
@@ -137,8 +137,10 @@ export function applyConfirmation(
   let table2: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> = table
   for (const i of instancesLoweredBy(c, table2, cluster).items) {
     const action = lastAction(
-      first(new List<List<Outcome>>(historiesOf(cluster, c.node, setOf<Instance>([i])).items.map(h => h.outcomes))) ??
-        List.of<Outcome>(),
+      first(
+        new List<List<OpHistoryEntry>>(historiesOf(cluster, c.node, setOf<Instance>([i])).items.map(h => h.outcomes)),
+      ) ??
+        List.of<OpHistoryEntry>(),
     )
     table2 = setRecord(
       table2,

@@ -38,7 +38,7 @@ import { promoted, started, stopped } from '../../policy/state.ts'
 import { attributesOf } from '../../policy/unpack/nodes.ts'
 import { isGloballyUnique } from '../../policy/unpack/resources.ts'
 import {
-  type About,
+  type RuleContext,
   type Value,
   boolValue,
   emptyContext,
@@ -185,7 +185,7 @@ export function recoverableRole(cib: Cib): number {
   return get(mapOf<string, number>([['freeze', promoted], ['demote', started]]), quorumPolicyOf(cib)) ?? stopped
 }
 
-export function contextOf(entry: ResourceEntry): About {
+export function contextOf(entry: ResourceEntry): RuleContext {
   return alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
 }
 

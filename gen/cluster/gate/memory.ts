@@ -27,7 +27,7 @@ import { isActionEntry, isMonitorEntry } from '../../cluster/history-entries.ts'
 import { type Cluster, satellitesOf } from '../../cluster/messages.ts'
 import { type Job, isProbe, nodeHistoryOf, outcomesOf } from '../../cluster/outcomes.ts'
 import { isClean, isOnline } from '../../cluster/peers.ts'
-import type { Cib, NodeEntry, Outcome } from '../../policy/cib.ts'
+import type { Cib, NodeEntry, OpHistoryEntry } from '../../policy/cib.ts'
 import {
   roleShownBy,
   showsWorking,
@@ -113,7 +113,7 @@ export function isUnaccountedFor(cib: Cib, node: NodeEntry): boolean {
     (node.peer !== null || boolValue(merged(cib.settings, emptyContext), 'startup-fencing', true))
 }
 
-export function pendingMigrationTarget(entries: List<Outcome>): string | null {
+export function pendingMigrationTarget(entries: List<OpHistoryEntry>): string | null {
   return first(
     new List<string>(
       entries.items.filter(o => o.task === taskMigrateTo && o.status === statusPending).map(o => o.target ?? ''),
@@ -217,7 +217,7 @@ export function rememberTransition(memory: GateMemory, cluster: Cluster, neverQu
 }
 
 /** The role that an entry shows its node to have had, or to have been admitted to. A failed probe shows none. */
-export function provenRole(o: Outcome): number {
+export function provenRole(o: OpHistoryEntry): number {
   return !isActionEntry(o) && !isMonitorEntry(o) || o.task === taskStop
     ? stopped
     : o.task !== taskMonitor

@@ -8,7 +8,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import { isFailureWaived } from '../../cluster/gate/limits.ts'
 import { isActionEntry, isMonitorEntry, lastAction, showsFailure } from '../../cluster/history-entries.ts'
 import { type Instance, InstanceShape, type Job } from '../../cluster/outcomes.ts'
-import { type Cib, type History, type Outcome, OutcomeShape } from '../../policy/cib.ts'
+import { type Cib, type History, type OpHistoryEntry, OpHistoryEntryShape } from '../../policy/cib.ts'
 import {
   exitInvalidParameter,
   exitNotInstalled,
@@ -42,7 +42,7 @@ export type RoleBasis =
   | Rec & { readonly kind: 'FromResults' }
   | Rec & { readonly kind: 'PromotionBegun' }
   | Rec & { readonly kind: 'ArrivalExpected' }
-  | Rec & { readonly kind: 'ConfirmedAfter'; readonly action: Outcome | null }
+  | Rec & { readonly kind: 'ConfirmedAfter'; readonly action: OpHistoryEntry | null }
 
 export type RoleRecord = Rec & { readonly role: number; readonly basis: RoleBasis }
 
@@ -56,7 +56,7 @@ export const RoleBasisShape: EnumShape = {
     { name: 'FromResults', fields: [] },
     { name: 'PromotionBegun', fields: [] },
     { name: 'ArrivalExpected', fields: [] },
-    { name: 'ConfirmedAfter', fields: [{ name: 'action', shape: { kind: 'option', of: OutcomeShape } }] },
+    { name: 'ConfirmedAfter', fields: [{ name: 'action', shape: { kind: 'option', of: OpHistoryEntryShape } }] },
   ],
 }
 
@@ -182,7 +182,7 @@ export function expectingArrival(record: RoleRecord): RoleRecord {
  * The role that a result proves, if any. `waived`: the operation has `on-fail=ignore`. For a stop or a demotion, that is the operator's
  * standing confirmation, provided that the agent is installed.
  */
-export function roleProvenBy(o: Outcome, waived: boolean): number | null {
+export function roleProvenBy(o: OpHistoryEntry, waived: boolean): number | null {
   const succeeded = o.status === statusDone && !showsFailure(o)
   if (o.task === taskMonitor) {
     return succeeded ? roleShownBy(o.code) : null
@@ -192,7 +192,7 @@ export function roleProvenBy(o: Outcome, waived: boolean): number | null {
 }
 
 /** Whether the scheduler takes no notice of this failed probe. */
-export function isMasked(o: Outcome, waived: boolean): boolean {
+export function isMasked(o: OpHistoryEntry, waived: boolean): boolean {
   return waived || among<number>(o.code, exitInvalidParameter, exitNotInstalled) || o.status === statusNotInstalled
 }
 
@@ -200,7 +200,7 @@ export function isMasked(o: Outcome, waived: boolean): boolean {
  * The role that a result allows if it proves none. A failed probe allows any. As in Pacemaker, a missing agent and rejected parameters
  * are no sign of an active instance, but they do not lower the role of one that is known.
  */
-export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): number {
+export function roleAllowedBy(o: OpHistoryEntry, waived: boolean, before2: number): number {
   if (o.task === taskMonitor && o.interval === 0 && showsFailure(o) && !isMasked(o, waived)) {
     return promoted
   }
@@ -209,7 +209,7 @@ export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): num
 }
 
 /** An action or a recurring monitor has ended. `isLatest`: nothing has begun or been seen since. */
-export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLatest: boolean): RoleRecord {
+export function afterEntry(record: RoleRecord, o: OpHistoryEntry, waived: boolean, isLatest: boolean): RoleRecord {
   const proven = roleProvenBy(o, waived)
   const raised = Math.max(record.role, proven ?? roleAllowedBy(o, waived, record.role))
   if (!isLatest || same(record.basis, ArrivalExpected$({ kind: 'ArrivalExpected' }))) {
@@ -225,20 +225,20 @@ export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLa
   })
 }
 
-export function hasPendingAction(entries: List<Outcome>): boolean {
+export function hasPendingAction(entries: List<OpHistoryEntry>): boolean {
   return entries.items.some(o => isActionEntry(o) && o.status === statusPending)
 }
 
-export function isRoleResult(o: Outcome): boolean {
+export function isRoleResult(o: OpHistoryEntry): boolean {
   return (isActionEntry(o) || isMonitorEntry(o)) && o.status !== statusPending
 }
 
-export function isWaived(cib: Cib, history: History, o: Outcome): boolean {
+export function isWaived(cib: Cib, history: History, o: OpHistoryEntry): boolean {
   return isActionEntry(o) && showsFailure(o) && isFailureWaived(cib, history.name, o.task)
 }
 
 /** A result is delivered. `history` has recorded it. */
-export function afterDelivery(record: RoleRecord, o: Outcome, history: History, cib: Cib): RoleRecord {
+export function afterDelivery(record: RoleRecord, o: OpHistoryEntry, history: History, cib: Cib): RoleRecord {
   return isRoleResult(o)
     ? afterEntry(record, o, isWaived(cib, history, o), !hasPendingAction(history.outcomes))
     : record
@@ -253,7 +253,7 @@ export function afterHistory(record: RoleRecord, history: History, cib: Cib, isC
     record2.basis,
     ConfirmedAfter$({ kind: 'ConfirmedAfter', action: lastAction(history.outcomes) }),
   )
-  const results = new List<Outcome>(
+  const results = new List<OpHistoryEntry>(
     history.outcomes.items.filter(o => isRoleResult(o) && !(isOverruled && isActionEntry(o))),
   )
   const isSettled = isCurrent && !hasPendingAction(history.outcomes)

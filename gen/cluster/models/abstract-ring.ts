@@ -39,26 +39,26 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Released, ReleasedShape } from '../../cluster/controller.ts'
+import { type ReadyToExit, ReadyToExitShape } from '../../cluster/controller.ts'
 import { type ContactLost, ContactLostShape } from '../../cluster/disruptions.ts'
 import { type Device, type Level, type Topology, TopologyShape } from '../../cluster/fence-levels.ts'
 import {
-  type Shoot,
-  ShootShape,
-  type Shot,
-  ShotShape,
-  type Survey,
-  SurveyShape,
-  type Surveyed,
-  SurveyedShape,
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
+  type QueryTopology,
+  QueryTopologyShape,
+  type TopologyResult,
+  TopologyResultShape,
 } from '../../cluster/fencer.ts'
 import {
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  CibWordShape,
+  type ControllerMessage,
+  ControllerMessageShape,
 } from '../../cluster/messages.ts'
 import {
   type PoweredOff,
@@ -95,12 +95,16 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/abstract-ring.mu'
 const { int, itemAt, min, round, valueAt } = partialOps(file)
 
-export type Said = Rec & { readonly word: CibWord; readonly from: NodeId }
+export type OrderedMessage = Rec & { /** msg */ readonly word: ControllerMessage; readonly from: NodeId }
 
-export type Carry = Rec & { readonly kind: 'Carry'; readonly word: CibWord }
+export type Carry = Rec & { readonly kind: 'Carry'; /** msg */ readonly word: ControllerMessage }
 
 /** With `transitional`, the messages are delivered in the transitional configuration. */
-export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said>; readonly transitional: boolean }
+export type Ordered = Rec & {
+  readonly kind: 'Ordered'
+  readonly words: List<OrderedMessage>
+  readonly transitional: boolean
+}
 
 export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
@@ -130,7 +134,7 @@ export type JoinRing = Rec & { readonly kind: 'JoinRing' }
 export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
 
 /** The daemon of this node ends. */
-export type Dark = Rec & { readonly kind: 'Dark' }
+export type DaemonExited = Rec & { readonly kind: 'Dark' }
 
 /**
  * Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Straddle`:
@@ -162,18 +166,19 @@ export type KillAll = Rec & { readonly kind: 'KillAll' }
 /** The daemon of this node is killed. */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
-export const SaidShape: RecordShape = {
+export const OrderedMessageShape: RecordShape = {
   kind: 'record',
   name: 'Said',
+  source: 'OrderedMessage',
   tag: false,
-  fields: [{ name: 'word', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
 export const CarryShape: RecordShape = {
   kind: 'record',
   name: 'Carry',
   tag: true,
-  fields: [{ name: 'word', shape: CibWordShape }],
+  fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }],
 }
 
 export const OrderedShape: RecordShape = {
@@ -181,7 +186,7 @@ export const OrderedShape: RecordShape = {
   name: 'Ordered',
   tag: true,
   fields: [
-    { name: 'words', shape: { kind: 'list', of: SaidShape } },
+    { name: 'words', shape: { kind: 'list', of: OrderedMessageShape } },
     { name: 'transitional', shape: { kind: 'bool' } },
   ],
 }
@@ -250,7 +255,13 @@ export const BootedShape: RecordShape = {
   fields: [{ name: 'boots', shape: { kind: 'int' } }],
 }
 
-export const DarkShape: RecordShape = { kind: 'record', name: 'Dark', tag: true, fields: [] }
+export const DaemonExitedShape: RecordShape = {
+  kind: 'record',
+  name: 'Dark',
+  source: 'DaemonExited',
+  tag: true,
+  fields: [],
+}
 
 export const PartShape: RecordShape = {
   kind: 'record',
@@ -324,7 +335,7 @@ const ContactLost$ = maker<ContactLost>('kind', 'machines')
 const LoseToken$ = maker<LoseToken>('kind', 'node')
 const KillDaemon$ = maker<KillDaemon>('kind')
 const Synced$ = maker<Synced>('kind', 'members')
-const Said$ = maker<Said>('word', 'from')
+const OrderedMessage$ = maker<OrderedMessage>('word', 'from')
 const Ordered$ = maker<Ordered>('kind', 'words', 'transitional')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const Switched$ = maker<Switched>('kind', 'node')
@@ -343,10 +354,10 @@ const Ready$ = maker<Ready>('kind', 'ring')
 const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
+const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
 const Switch$ = maker<Switch>('kind', 'node')
-const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
-const Dark$ = maker<Dark>('kind')
+const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
+const DaemonExited$ = maker<DaemonExited>('kind')
 
 /**
  * The device `switch` works. `broken` always fails. `foreign` has no host list and is wired to another machine, which it reboots with
@@ -384,7 +395,7 @@ export const outdatedList: Topology = Topology$({
 /**
  * Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
  */
-export function isRound(msg: CibWord): boolean {
+export function isRound(msg: ControllerMessage): boolean {
   return msg.kind === 'Offers' ||
     msg.kind === 'CommitOffer' ||
     msg.kind === 'RevisionStored' ||
@@ -405,14 +416,14 @@ export interface RoomState {
   readonly highest: number
   readonly rings: SortedMap<NodeId, Ring>
   /** For each sender, a message that waits for the rest of its round, and the messages queued behind it. */
-  readonly rounds: SortedMap<NodeId, List<CibWord>>
+  readonly rounds: SortedMap<NodeId, List<ControllerMessage>>
   readonly dying: SortedSet<NodeId>
   /** The machines in `config.outside` whose daemon runs. */
   readonly present: SortedSet<NodeId>
   /** The members that have not sent `Ready` for their ring. */
   readonly unready: SortedSet<NodeId>
   /** For each sender, the messages that its last ring had not ordered. */
-  readonly carried: SortedMap<NodeId, List<CibWord>>
+  readonly carried: SortedMap<NodeId, List<ControllerMessage>>
   readonly torn: SortedSet<NodeId>
   readonly straddled: boolean
   readonly overhears: boolean
@@ -436,11 +447,11 @@ function freshOfRoom(): RoomState {
   return {
     highest: 0,
     rings: emptyMap<NodeId, Ring>(),
-    rounds: emptyMap<NodeId, List<CibWord>>(),
+    rounds: emptyMap<NodeId, List<ControllerMessage>>(),
     dying: emptySet<NodeId>(),
     present: emptySet<NodeId>(),
     unready: emptySet<NodeId>(),
-    carried: emptyMap<NodeId, List<CibWord>>(),
+    carried: emptyMap<NodeId, List<ControllerMessage>>(),
     torn: emptySet<NodeId>(),
     straddled: false,
     overhears: false,
@@ -621,9 +632,9 @@ function onKillAll(x: RoomWork): void {
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
   state.dying = x.wrote(45, keysOf(state.rings))
   state.rings = x.wrote(46, emptyMap<NodeId, Ring>())
-  state.rounds = x.wrote(47, emptyMap<NodeId, List<CibWord>>())
+  state.rounds = x.wrote(47, emptyMap<NodeId, List<ControllerMessage>>())
   state.unready = x.wrote(48, emptySet<NodeId>())
-  state.carried = x.wrote(49, emptyMap<NodeId, List<CibWord>>())
+  state.carried = x.wrote(49, emptyMap<NodeId, List<ControllerMessage>>())
 }
 
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
@@ -643,9 +654,9 @@ function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const view = peersOf(x, peer)
   if (!x.asked(52, !meets(state.unready, view))) return x.refuse(52) // other members are not ready
   x.send(Synced$({ kind: 'Synced', members: view }), view)
-  let words: List<Said> = List.of<Said>()
+  let words: List<OrderedMessage> = List.of<OrderedMessage>()
   for (const [n, queue] of pairs(keepKeys(state.carried, view))) {
-    words = concat(words, new List<Said>(queue.items.map(msg => Said$({ word: msg, from: n }))))
+    words = concat(words, new List<OrderedMessage>(queue.items.map(msg => OrderedMessage$({ word: msg, from: n }))))
   }
   if (x.asked(53, size(words) !== 0)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
@@ -657,26 +668,34 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   const { state } = x
   if (!x.asked(55, has(keysOf(state.rings), peer))) return x.refuse(55) // its daemon is being killed
   if (x.asked(56, has(state.unready, peer))) {
-    state.carried = x.wrote(57, put(state.carried, peer, append(get(state.carried, peer) ?? List.of<CibWord>(), msg)))
+    state.carried = x.wrote(
+      57,
+      put(state.carried, peer, append(get(state.carried, peer) ?? List.of<ControllerMessage>(), msg)),
+    )
     return
   }
   const view = peersOf(x, peer)
-  state.rounds = x.wrote(58, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
-  let words: List<Said> = List.of<Said>()
+  state.rounds = x.wrote(
+    58,
+    put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<ControllerMessage>(), msg)),
+  )
+  let words: List<OrderedMessage> = List.of<OrderedMessage>()
   for (let turn = 0; x.asked(59, size(due(x, view)) !== 0); turn++) {
     round(turn, 100, '234:5')
     const senders = due(x, view)
     words = concat(
       words,
-      new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '236:45'), 0, '236:45'), from: n })),
+      new List<OrderedMessage>(
+        senders.items.map(
+          n => OrderedMessage$({ word: itemAt(valueAt(state.rounds, n, '236:45'), 0, '236:45'), from: n })
+        ),
       ),
     )
     state.rounds = x.wrote(
       60,
       merge(
         dropKeys(state.rounds, senders),
-        mapOf<NodeId, List<CibWord>>(
+        mapOf<NodeId, List<ControllerMessage>>(
           senders.items.filter(n2 => size(valueAt(state.rounds, n2, '237:88')) > 1).map(
             n2 => [n2, drop(valueAt(state.rounds, n2, '237:46'), 1)] as const
           ),
@@ -760,7 +779,10 @@ function form(x: RoomWork, view: SortedSet<NodeId>): void {
   state.rings = x.wrote(14, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.unready = x.wrote(15, union(state.unready, view))
   for (const [n2, queue] of pairs(keepKeys(state.rounds, view))) {
-    state.carried = x.wrote(16, put(state.carried, n2, concat(get(state.carried, n2) ?? List.of<CibWord>(), queue)))
+    state.carried = x.wrote(
+      16,
+      put(state.carried, n2, concat(get(state.carried, n2) ?? List.of<ControllerMessage>(), queue)),
+    )
   }
   state.rounds = x.wrote(17, dropKeys(state.rounds, view))
 }
@@ -870,7 +892,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
     { name: 'rings', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape }, durable: false },
     {
       name: 'rounds',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: CibWordShape } },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: ControllerMessageShape } },
       durable: false,
     },
     { name: 'dying', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -878,7 +900,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
     { name: 'unready', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     {
       name: 'carried',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: CibWordShape } },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: ControllerMessageShape } },
       durable: false,
     },
     { name: 'torn', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -1006,14 +1028,14 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
     .with('Synced', () => (x, { body }) => onSynced(x, body as Synced))
-    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
-    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Survey', () => (x, { body }) => onQueryTopology(x, body as QueryTopology))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
     .with('switches', () => (x, { body }) => onSwitches(x, body as Switches))
     .with('Switched', () => (x, { body }) => onSwitched(x, body as Switched))
     .with('tells', () => (x, { body }) => onTells(x, body as Tells))
     .with('KillDaemon', () => x => onKillDaemon(x))
     .with('Kill', () => x => onKill(x))
-    .with('Released', () => x => onReleased(x))
+    .with('Released', () => x => onReadyToExit(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -1084,12 +1106,12 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
 }
 
-function onSurvey(x: RoomPortWork, { node }: Survey): void {
+function onQueryTopology(x: RoomPortWork, { node }: QueryTopology): void {
   const { config } = x
-  x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
+  x.emit(TopologyResult$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
+function onCallFenceAgent(x: RoomPortWork, { device, node, action }: CallFenceAgent): void {
   const { config, self } = x
   if (x.asked(10, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
     if (x.asked(11, config.lagging)) {
@@ -1100,7 +1122,7 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   } else if (x.asked(12, device === 'switch' && action === 'on' && config.unfences)) {
     x.arm(tells(node), 1000)
   } else {
-    x.emit(Shot$({
+    x.emit(FenceAgentResult$({
       kind: 'Shot',
       device,
       node,
@@ -1121,12 +1143,12 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   if (x.asked(14, config.slow)) {
     x.arm(tells(node), 1000)
   } else {
-    x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
+    x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
   }
 }
 
 function onTells(x: RoomPortWork, { node }: Tells): void {
-  x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
+  x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
 }
 
 function onKillDaemon(x: RoomPortWork): void {
@@ -1141,14 +1163,14 @@ function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-function onReleased(x: RoomPortWork): void {
+function onReadyToExit(x: RoomPortWork): void {
   end(x)
 }
 
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
-  x.emit(Dark$({ kind: 'Dark' }))
+  x.emit(DaemonExited$({ kind: 'Dark' }))
 }
 
 const settingsOfRoomPort: Settings<RoomPortConfig> = {
@@ -1209,8 +1231,8 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
 
 /** A node's end of the ring, and its fence devices. */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
-  hears: JoinRing | RenewRing | Announce | Survey | Shoot | Kill | Released,
-  emits: Dark
+  hears: JoinRing | RenewRing | Announce | QueryTopology | CallFenceAgent | Kill | ReadyToExit,
+  emits: DaemonExited
     | Booted
     | Transitional
     | Announced
@@ -1218,8 +1240,8 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     | QuorumsIntersect
     | QuorumChanged
     | SyncDone
-    | Surveyed
-    | Shot
+    | TopologyResult
+    | FenceAgentResult
     | ContactLost,
   messages: Welcome | Ordered | Formed | Synced | Switched | KillDaemon | Here | Renew | Carry | Ready | Switch,
 }> = {
@@ -1235,10 +1257,18 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     { kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
   ],
   receives: [WelcomeShape, OrderedShape, FormedShape, SyncedShape, SwitchedShape, KillDaemonShape],
-  hears: [JoinRingShape, RenewRingShape, AnnounceShape, SurveyShape, ShootShape, KillShape, ReleasedShape],
+  hears: [
+    JoinRingShape,
+    RenewRingShape,
+    AnnounceShape,
+    QueryTopologyShape,
+    CallFenceAgentShape,
+    KillShape,
+    ReadyToExitShape,
+  ],
   sends: [HereShape, RenewShape, CarryShape, ReadyShape, SwitchShape],
   emits: [
-    DarkShape,
+    DaemonExitedShape,
     BootedShape,
     TransitionalShape,
     AnnouncedShape,
@@ -1246,8 +1276,8 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     QuorumsIntersectShape,
     QuorumChangedShape,
     SyncDoneShape,
-    SurveyedShape,
-    ShotShape,
+    TopologyResultShape,
+    FenceAgentResultShape,
     ContactLostShape,
   ],
   sites: sitesOfRoomPort,
@@ -1257,3 +1287,9 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   step: (context, state, input, watch) => takeStep(rulesOfRoomPort, context, state, input, watch),
   quick: quickStep(rulesOfRoomPort, copyOfRoomPort),
 }
+
+// The serialised names, for programs that import them.
+export type Said = OrderedMessage
+export const SaidShape = OrderedMessageShape
+export type Dark = DaemonExited
+export const DarkShape = DaemonExitedShape

@@ -18,7 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Ask, AskShape, type Cluster, type Order } from '../../cluster/messages.ts'
+import { type Cluster, type ClusterRequest, type SubmitRequest, SubmitRequestShape } from '../../cluster/messages.ts'
 import { set, value } from '../../cluster/models/cibs.ts'
 import { web } from '../../cluster/models/world.ts'
 import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
@@ -26,7 +26,7 @@ import { $hashes } from '../../hashes.ts'
 import type { Operation } from '../../policy/cib.ts'
 import { taskStop } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
-import type { Block, Value } from '../../policy/values.ts'
+import type { NameValueSet, Value } from '../../policy/values.ts'
 
 /**
  * Each of these models breaks one assumption of src/docs/run/assumptions.md, and ends in the violation of a guarantee.
@@ -50,8 +50,8 @@ export const ConfirmBlindlyShape: RecordShape = {
 
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
-const ConfirmFenced$ = maker<Order>('kind', 'node')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const ConfirmFenced$ = maker<ClusterRequest>('kind', 'node')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 
 export function requiringQuorum(given2: Cluster): Cluster {
   let given3: Cluster = given2
@@ -80,7 +80,7 @@ export function ignoringFailedStop(given2: Cluster): Cluster {
         0,
         alter(itemAt(given3.cib.resources, 0, '75:3'), {
           operations: List.of<Operation>(
-            Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<Block>() }),
+            Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<NameValueSet>() }),
           ),
         }),
         '75:3',
@@ -132,7 +132,7 @@ function onStartByHand(x: CarelessOperatorWork): void {
 }
 
 function onConfirmBlindly(x: CarelessOperatorWork, { node }: ConfirmBlindly): void {
-  x.emit(Ask$({ kind: 'Ask', id: -1, order: ConfirmFenced$({ kind: 'ConfirmFenced', node }) }))
+  x.emit(SubmitRequest$({ kind: 'Ask', id: -1, order: ConfirmFenced$({ kind: 'ConfirmFenced', node }) }))
 }
 
 function onDeactivated(x: CarelessOperatorWork, { role }: Deactivated): void {
@@ -165,7 +165,7 @@ const rules: Rules<CarelessOperatorConfig, CarelessOperatorState> = {
 
 export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorState, {
   hears: StartByHand | ConfirmBlindly | Deactivated,
-  emits: Activated | Ask,
+  emits: Activated | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -179,7 +179,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   receives: [],
   hears: [StartByHandShape, ConfirmBlindlyShape, DeactivatedShape],
   sends: [],
-  emits: [ActivatedShape, AskShape],
+  emits: [ActivatedShape, SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -25,7 +25,7 @@ import {
   type UpdateAttribute,
   UpdateAttributeShape,
 } from '../../cluster/attributes.ts'
-import { type Announced, AnnouncedShape, type Cluster, type Run, RunShape } from '../../cluster/messages.ts'
+import { type Announced, AnnouncedShape, type Cluster, type RunAgent, RunAgentShape } from '../../cluster/messages.ts'
 import { valueOne } from '../../cluster/outcomes.ts'
 import {
   type PromotedByScore,
@@ -128,7 +128,7 @@ function react(name: string): Reaction<AttributeCallsWork> {
     .with('AttributeUpdated', () => x => onAttributeUpdated(x))
     .with('SetScore', () => (x, { body }) => onSetScore(x, body as SetScore))
     .with('SetPing', () => (x, { body }) => onSetPing(x, body as SetPing))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -156,7 +156,7 @@ function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void 
   )
 }
 
-function onRun(x: AttributeCallsWork, { job }: Run): void {
+function onRunAgent(x: AttributeCallsWork, { job }: RunAgent): void {
   const { config, self, state } = x
   if (x.asked(2, job.task === taskPromote)) {
     x.emit(PromotedByScore$({ kind: 'PromotedByScore', resource: job.name }))
@@ -240,7 +240,7 @@ const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
 
 /** Simulates the agents' calls of `crm_master` and `attrd_updater`. */
 export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
-  hears: AttributeUpdated | SetScore | SetPing | Run | Announced,
+  hears: AttributeUpdated | SetScore | SetPing | RunAgent | Announced,
   emits: UpdateAttribute | ScoreRequested | PromotedByScore,
   messages: never,
 }> = {
@@ -253,7 +253,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [AttributeUpdatedShape, SetScoreShape, SetPingShape, RunShape, AnnouncedShape],
+  hears: [AttributeUpdatedShape, SetScoreShape, SetPingShape, RunAgentShape, AnnouncedShape],
   sends: [],
   emits: [UpdateAttributeShape, ScoreRequestedShape, PromotedByScoreShape],
   sites,

@@ -8,7 +8,7 @@ import type { Cluster } from '../../cluster/messages.ts'
 import type {
   Cib,
   Constraint,
-  Failures,
+  FailCountEntry,
   Location,
   NodeEntry,
   Operation,
@@ -19,7 +19,7 @@ import type {
 } from '../../policy/cib.ts'
 import { taskMonitor, taskPromote, taskStart } from '../../policy/ocf.ts'
 import { promotableRoles, promoted, unknown_ } from '../../policy/state.ts'
-import type { Block, Rule, Value } from '../../policy/values.ts'
+import type { NameValueSet, Rule, Value } from '../../policy/values.ts'
 
 /** Small CIBs for the controller's models. */
 
@@ -28,7 +28,7 @@ const { int, itemAt, replaceAt } = partialOps(file)
 
 const Known$ = maker<Rule>('kind', 'holds')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const NodeEntry$ = maker<NodeEntry>('name', 'permanent', 'transient', 'failures', 'promotions', 'health', 'peer')
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const ResourceEntry$ = maker<ResourceEntry>(
@@ -58,12 +58,12 @@ const Cib$ = maker<Cib>(
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
-const Needs$ = maker<Constraint>('kind', '_1')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
-const Ordered$ = maker<Constraint>('kind', '_1')
+const RscOrder$ = maker<Constraint>('kind', '_1')
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 
 export const whenever: Rule = Known$({ kind: 'Known', holds: true })
 
@@ -71,16 +71,16 @@ export function value(t: string, truth: boolean | null, ms: number | null): Valu
   return Value$({ text: t, truth, score: null, ms, number: null, thousandths: null })
 }
 
-export function set(values: SortedMap<string, Value>): List<Block> {
-  return List.of<Block>(Block$({ rule: whenever, values }))
+export function set(values: SortedMap<string, Value>): List<NameValueSet> {
+  return List.of<NameValueSet>(NameValueSet$({ rule: whenever, values }))
 }
 
 export function trialNode(name2: string): NodeEntry {
   return NodeEntry$({
     name: name2,
     permanent: set(mapOf<string, Value>([['#uname', value(name2, null, null)]])),
-    transient: List.of<Block>(),
-    failures: List.of<Failures>(),
+    transient: List.of<NameValueSet>(),
+    failures: List.of<FailCountEntry>(),
     promotions: List.of<Promotion>(),
     health: List.of<Value>(),
     peer: null,
@@ -97,8 +97,8 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
     settings: set(
       mapOf<string, Value>([['stonith-enabled', value('', fencing, null)], ['have-watchdog', value('', true, null)]]),
     ),
-    resourceDefaults: List.of<Block>(),
-    operationDefaults: List.of<Block>(),
+    resourceDefaults: List.of<NameValueSet>(),
+    operationDefaults: List.of<NameValueSet>(),
     nodes: new List<NodeEntry>(names.items.map(n => trialNode(n))),
     resources: List.of<ResourceEntry>(
       ResourceEntry$({
@@ -109,7 +109,7 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
         class: 'ocf',
         provider: 'muster',
         type: 'Trial',
-        meta: List.of<Block>(),
+        meta: List.of<NameValueSet>(),
         operations: new List<Operation>(
           watched.items.map(
             i => Operation$({
@@ -117,7 +117,7 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
               interval: i,
               role: unknown_,
               values: emptyMap<string, Value>(),
-              blocks: List.of<Block>(),
+              blocks: List.of<NameValueSet>(),
             })
           ),
         ),
@@ -182,7 +182,7 @@ export function ticketed(given2: Cluster, loss: string): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
       constraints: List.of<Constraint>(
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: unknown_, loss }) }),
+        RscTicket$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: unknown_, loss }) }),
       ),
     }),
   })
@@ -250,7 +250,7 @@ export function withAddressAfter(given2: Cluster, task: string): Cluster {
     requireAll: true,
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: List.of<Constraint>(Ordered$({ kind: 'Ordered', _1: order })) }),
+    cib: alter(given3.cib, { constraints: List.of<Constraint>(RscOrder$({ kind: 'Ordered', _1: order })) }),
   })
   return given3
 }
@@ -344,7 +344,7 @@ export function promotionTicketed(given2: Cluster, notify: boolean): Cluster {
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       constraints: List.of<Constraint>(
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'fence' }) }),
+        RscTicket$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'fence' }) }),
       ),
     }),
   })
@@ -396,7 +396,9 @@ export function preferring(given2: Cluster, resource: number, node: string): Clu
     discovery: 'always',
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: append(given3.cib.constraints, Places$({ kind: 'Places', _1: location })) }),
+    cib: alter(given3.cib, {
+      constraints: append(given3.cib.constraints, RscLocation$({ kind: 'Places', _1: location })),
+    }),
   })
   return given3
 }
@@ -417,7 +419,7 @@ export function monitoredByRole(given2: Cluster): Cluster {
                 interval: int(1000 * role, '193:44'),
                 role,
                 values: emptyMap<string, Value>(),
-                blocks: List.of<Block>(),
+                blocks: List.of<NameValueSet>(),
               })
             ),
           ),
@@ -442,7 +444,7 @@ export function withOnFail(cluster2: Cluster, task: string, interval: number, po
         alter(itemAt(cluster3.cib.resources, e, '202:3'), {
           operations: append(
             itemAt(cluster3.cib.resources, e, '203:5').operations,
-            Operation$({ name: task, interval, role: unknown_, values, blocks: List.of<Block>() }),
+            Operation$({ name: task, interval, role: unknown_, values, blocks: List.of<NameValueSet>() }),
           ),
         }),
         '202:3',

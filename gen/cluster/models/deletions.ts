@@ -18,28 +18,28 @@ import {
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
   type Inherited,
   InheritedShape,
   type ParametersCompared,
   ParametersComparedShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
   type TicketStopped,
   TicketStoppedShape,
 } from '../../cluster/messages.ts'
 import { sized, value, withOption } from '../../cluster/models/cibs.ts'
 import { probe } from '../../cluster/models/world.ts'
-import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { $hashes } from '../../hashes.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
 import { exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
-import type { Block, Value } from '../../policy/values.ts'
+import type { NameValueSet, Value } from '../../policy/values.ts'
 
 /** One change deletes or renames the members of a running group (`cluster/deletions`). */
 
@@ -50,8 +50,8 @@ const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'block
 const takes$ = maker<Takes>('kind', 'job')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
 export const stopTimeout: number = 300000
 
@@ -64,7 +64,7 @@ export function grouped(count: number, names: List<string>): Cluster {
   const member = alter(itemAt(cluster.cib.resources, 0, '25:16'), {
     parent: 0,
     operations: List.of<Operation>(
-      Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<Block>() }),
+      Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<NameValueSet>() }),
     ),
   })
   const group = alter(itemAt(cluster.cib.resources, 0, '29:15'), {
@@ -128,7 +128,7 @@ function copy(state: ServicesState): Open<ServicesState> {
 function react(name: string): Reaction<ServicesWork> {
   return match<string, Reaction<ServicesWork>>(name)
     .with('start', () => x => onStart(x))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('takes', () => (x, { body }) => onTakes(x, body as Takes))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('TicketStopped', () => x => onTicketStopped(x))
@@ -146,7 +146,7 @@ function onStart(x: ServicesWork): void {
   }
 }
 
-function onRun(x: ServicesWork, { job }: Run): void {
+function onRunAgent(x: ServicesWork, { job }: RunAgent): void {
   const { state } = x
   state.wasHurried = x.wrote(1, state.wasHurried || job.task === taskStop && job.timeout !== stopTimeout)
   x.arm(takes(job), 1000)
@@ -180,7 +180,7 @@ function onTicketStopped(x: ServicesWork): void {
 }
 
 function report(x: ServicesWork, job: Job, code: number): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+  x.emit(AgentExited$({ kind: 'Ended', job, ending: AgentResult$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 function serviceOf(job: Job): string {
@@ -228,8 +228,8 @@ const rules: Rules<ServicesConfig, ServicesState> = {
  * The agents of a web server and its file system, which has the name `files` or `mount`. Any other name is an address.
  */
 export const Services: Machine<ServicesConfig, ServicesState, {
-  hears: Run | CompareParameters | TicketStopped,
-  emits: Ended | Inherited | ParametersCompared,
+  hears: RunAgent | CompareParameters | TicketStopped,
+  emits: AgentExited | Inherited | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
@@ -241,9 +241,9 @@ export const Services: Machine<ServicesConfig, ServicesState, {
   state: rules.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
-  hears: [RunShape, CompareParametersShape, TicketStoppedShape],
+  hears: [RunAgentShape, CompareParametersShape, TicketStoppedShape],
   sends: [],
-  emits: [EndedShape, InheritedShape, ParametersComparedShape],
+  emits: [AgentExitedShape, InheritedShape, ParametersComparedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

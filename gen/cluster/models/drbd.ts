@@ -19,17 +19,17 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
-  type Answer,
-  AnswerShape,
-  type Ask,
-  AskShape,
   type Cluster,
+  type ClusterRequest,
   ClusterShape,
-  type Order,
   type Planned,
   PlannedShape,
   type Reconfigured,
   ReconfiguredShape,
+  type RequestAnswered,
+  RequestAnsweredShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
@@ -72,11 +72,11 @@ export const WroteAloneShape: RecordShape = { kind: 'record', name: 'WroteAlone'
 
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const WroteAlone$ = maker<WroteAlone>('kind')
-const Barrier$ = maker<Order>('kind')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
+const Barrier$ = maker<ClusterRequest>('kind')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
 
 /** The ids of the handler's requests, which no command of the `Console` has. */
 export const pingId: number = -1
@@ -103,7 +103,7 @@ export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
     discovery: 'always',
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: ban2 })) }),
+    cib: alter(given3.cib, { constraints: List.of<Constraint>(RscLocation$({ kind: 'Places', _1: ban2 })) }),
   })
   given3 = alter(given3, { source: itemAt(given3.cib.nodes, host, '54:19').name })
   return given3
@@ -167,7 +167,7 @@ function reactOfFencePeerHandler(name: string, phase: FencePeerHandlerPhase): Re
     .with('Activated', () => (x, { body }) => onActivated(x, body as Activated))
     .with('Deactivated', () => x => onDeactivated(x))
     .with('LinkLost', () => x => onLinkLost(x))
-    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('Answer', () => (x, { body }) => onRequestAnswered(x, body as RequestAnswered))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -210,7 +210,7 @@ function onLinkLost(x: FencePeerHandlerWork): void {
   ping(x)
 }
 
-function onAnswer(x: FencePeerHandlerWork, { id, done: done2 }: Answer): void {
+function onRequestAnswered(x: FencePeerHandlerWork, { id, done: done2 }: RequestAnswered): void {
   const { state } = x
   if (x.asked(13, id === pingId && done2 && state.peerIsMember)) {
     x.become(14, 'BanningMember')
@@ -233,7 +233,7 @@ function ping(x: FencePeerHandlerWork): void {
   const { state } = x
   if (!x.asked(0, state.phase === 'Idle' && state.primary && !state.connected)) return // the handler is not called
   x.become(1, 'Pinging')
-  x.emit(Ask$({ kind: 'Ask', id: pingId, order: Barrier$({ kind: 'Barrier' }) }))
+  x.emit(SubmitRequest$({ kind: 'Ask', id: pingId, order: Barrier$({ kind: 'Barrier' }) }))
 }
 
 function banLostNode(x: FencePeerHandlerWork): void {
@@ -248,7 +248,7 @@ function ban(x: FencePeerHandlerWork): void {
   if (!x.asked(4, state.cluster !== null)) return // the node has no CIB yet
   const given2 = state.cluster
   if (given2 !== null) {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id: banId,
       order: Configure$({
@@ -308,8 +308,8 @@ const rulesOfFencePeerHandler: Rules<FencePeerHandlerConfig, FencePeerHandlerSta
 }
 
 export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerState, {
-  hears: Regular | Synchronized | Reconfigured | Planned | Activated | Deactivated | LinkLost | Answer,
-  emits: Ask | WroteAlone,
+  hears: Regular | Synchronized | Reconfigured | Planned | Activated | Deactivated | LinkLost | RequestAnswered,
+  emits: SubmitRequest | WroteAlone,
   messages: never,
 }> = {
   kind: 'machine',
@@ -329,10 +329,10 @@ export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerS
     ActivatedShape,
     DeactivatedShape,
     LinkLostShape,
-    AnswerShape,
+    RequestAnsweredShape,
   ],
   sends: [],
-  emits: [AskShape, WroteAloneShape],
+  emits: [SubmitRequestShape, WroteAloneShape],
   sites: sitesOfFencePeerHandler,
   rules: rulesOfFencePeerHandler,
   configure: (self, given) => configure(settingsOfFencePeerHandler, self, given),

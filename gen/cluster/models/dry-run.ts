@@ -20,24 +20,24 @@ import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../sr
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Predicted, PredictedShape, type RoleChange, changesRole } from '../../cluster/dry-runs.ts'
 import {
-  type Answer,
-  AnswerShape,
   type Clock,
   ClockShape,
   type Cluster,
   type Planned,
   PlannedShape,
+  type RequestAnswered,
+  RequestAnsweredShape,
 } from '../../cluster/messages.ts'
-import { type Command, CommandShape, type Wish, WishShape } from '../../cluster/models/world.ts'
-import { type Own, awaitsComparison, withOutdatedParameters } from '../../cluster/outcomes.ts'
+import { type Command, CommandShape, type OperatorRequest, OperatorRequestShape } from '../../cluster/models/world.ts'
+import { type NodeHistory, awaitsComparison, withOutdatedParameters } from '../../cluster/outcomes.ts'
 import { $hashes } from '../../hashes.ts'
-import type { History, Outcome } from '../../policy/cib.ts'
+import type { History, OpHistoryEntry } from '../../policy/cib.ts'
 import type { Synapse } from '../../policy/scheduler.ts'
 import { predictTransition } from '../../survival/dry-run.ts'
 import { asRecorded, cleanUpResources } from '../../survival/faults.ts'
 import type { Device, Fencer } from '../../survival/fencer.ts'
 import { historyAt, maxTransitions, storeHistory } from '../../survival/reaction.ts'
-import { type Situation, withNodeFlag } from '../../survival/situation.ts'
+import { type ClusterState, withNodeFlag } from '../../survival/situation.ts'
 
 /**
  * An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/dry-run`).
@@ -47,13 +47,13 @@ const file = 'spec/cluster/models/dry-run.mu'
 const { itemAt, replaceAt, round, valueAt } = partialOps(file)
 
 /** Makes a dry run of a request, and then the request itself. */
-export type Preview = Rec & { readonly kind: 'Preview'; readonly wish: Wish }
+export type Preview = Rec & { readonly kind: 'Preview'; readonly wish: OperatorRequest }
 
 export const PreviewShape: RecordShape = {
   kind: 'record',
   name: 'Preview',
   tag: true,
-  fields: [{ name: 'wish', shape: WishShape }],
+  fields: [{ name: 'wish', shape: OperatorRequestShape }],
 }
 
 const Fencer$ = maker<Fencer>('levels', 'watchdog', 'priorities')
@@ -63,14 +63,14 @@ const Predicted$ = maker<Predicted>('kind', 'actions')
 const Command$ = maker<Command>('kind', 'wish')
 
 /** The history after a change of parameters that the agent cannot reload. */
-export function needingRestart(own: Own): Own {
+export function needingRestart(own: NodeHistory): NodeHistory {
   const changed = withOutdatedParameters(own, setOf<string>(['web']))
   return alter(changed, {
     histories: new List<History>(
       changed.histories.items.map(
         h => alter(h, {
           changedSinceStart: h.changedSinceStart === null ? null : 'Restarting',
-          outcomes: new List<Outcome>(
+          outcomes: new List<OpHistoryEntry>(
             h.outcomes.items.map(o => awaitsComparison(o) ? alter(o, { parameters: 'Restarting' }) : o),
           ),
         })
@@ -80,8 +80,8 @@ export function needingRestart(own: Own): Own {
 }
 
 /** The state in which a request on the first node leaves the cluster, before the cluster reacts. */
-export function afterRequest(state2: Situation, wish: Wish): Situation {
-  let state3: Situation = state2
+export function afterRequest(state2: ClusterState, wish: OperatorRequest): ClusterState {
+  let state3: ClusterState = state2
   if (wish === 'Cleanup') {
     state3 = cleanUpResources(state3, setOf<string>(['web']))
   } else if (wish === 'Standby') {
@@ -103,9 +103,9 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
   return state3
 }
 
-export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
+export function predict(cluster: Cluster, wish: OperatorRequest): SortedSet<RoleChange> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
-  let state2: Situation = afterRequest(asRecorded(cluster.cib), wish)
+  let state2: ClusterState = afterRequest(asRecorded(cluster.cib), wish)
   let actions: SortedSet<RoleChange> = emptySet<RoleChange>()
   let continues: boolean = true as boolean
   const limit = maxTransitions(cluster.cib)
@@ -143,7 +143,7 @@ export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
 export interface ForecasterConfig {}
 
 export interface ForecasterState {
-  readonly previewed: Wish | null
+  readonly previewed: OperatorRequest | null
   readonly unanswered: boolean
   readonly armed: SortedSet<Named>
 }
@@ -176,7 +176,7 @@ function react(name: string): Reaction<ForecasterWork> {
     .with('start', () => () => {})
     .with('Preview', () => (x, { body }) => onPreview(x, body as Preview))
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
-    .with('Answer', () => x => onAnswer(x))
+    .with('Answer', () => x => onRequestAnswered(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -200,7 +200,7 @@ function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   } else {}
 }
 
-function onAnswer(x: ForecasterWork): void {
+function onRequestAnswered(x: ForecasterWork): void {
   const { state } = x
   state.unanswered = x.wrote(6, false)
 }
@@ -223,7 +223,7 @@ const sites: readonly Site[] = [
 
 const rules: Rules<ForecasterConfig, ForecasterState> = {
   state: [
-    { name: 'previewed', shape: { kind: 'option', of: WishShape }, durable: false },
+    { name: 'previewed', shape: { kind: 'option', of: OperatorRequestShape }, durable: false },
     { name: 'unanswered', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -235,7 +235,7 @@ const rules: Rules<ForecasterConfig, ForecasterState> = {
  * A clock tick at the recheck interval makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
  */
 export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
-  hears: Preview | Planned | Answer,
+  hears: Preview | Planned | RequestAnswered,
   emits: Clock | Predicted | Command,
   messages: never,
 }> = {
@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [PreviewShape, PlannedShape, AnswerShape],
+  hears: [PreviewShape, PlannedShape, RequestAnsweredShape],
   sends: [],
   emits: [ClockShape, PredictedShape, CommandShape],
   sites,

@@ -18,17 +18,17 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import type { Content, Edit, Remark } from '../../cluster/edits.ts'
+import type { Content, Edit, EditDescription } from '../../cluster/edits.ts'
 import {
-  type Answer,
-  AnswerShape,
-  type Ask,
-  AskShape,
+  type ClusterRequest,
   type FirstCib,
   FirstCibShape,
-  type Order,
+  type RequestAnswered,
+  RequestAnsweredShape,
   type Serving,
   ServingShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
@@ -67,10 +67,10 @@ export const VerdictShape: EnumShape = {
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Rewritten$ = maker<Content>('kind', 'source')
-const Remark$ = maker<Remark>('at', 'summary', 'undo', 'bytes')
+const EditDescription$ = maker<EditDescription>('at', 'summary', 'undo', 'bytes')
 const Edit$ = maker<Edit>('token', 'base', 'content', 'changed', 'resolves', 'remark', 'bytes')
-const Revise$ = maker<Order>('kind', 'edit')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const Revise$ = maker<ClusterRequest>('kind', 'edit')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 
 export interface WriterConfig {
   readonly count: number
@@ -126,7 +126,7 @@ function react(name: string): Reaction<WriterWork> {
     .with('Write', () => x => onWrite(x))
     .with('Stale', () => x => onStale(x))
     .with('NoSpace', () => (x, { body }) => onNoSpace(x, body as NoSpace))
-    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('Answer', () => (x, { body }) => onRequestAnswered(x, body as RequestAnswered))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -157,8 +157,8 @@ function onWrite(x: WriterWork): void {
   if (!x.asked(3, state.baseEpoch === null && size(state.read) !== 0)) return x.refuse(3)
   state.baseEpoch = x.wrote(4, itemAt(state.read, 0, '41:23').epoch)
   const content = Rewritten$({ kind: 'Rewritten', source: self === 1 ? 'first' : 'second' })
-  const remark = Remark$({ at: 0, summary: '', undo: '', bytes: 0 })
-  x.emit(Ask$({
+  const remark = EditDescription$({ at: 0, summary: '', undo: '', bytes: 0 })
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 1,
     order: Revise$({
@@ -188,7 +188,7 @@ function onNoSpace(x: WriterWork, { refused }: NoSpace): void {
   }
 }
 
-function onAnswer(x: WriterWork, { done: done2 }: Answer): void {
+function onRequestAnswered(x: WriterWork, { done: done2 }: RequestAnswered): void {
   const { state } = x
   if (x.asked(8, state.verdict === 'Open')) {
     state.verdict = x.wrote(9, done2 ? 'Written' : 'Unconfirmed')
@@ -234,8 +234,8 @@ const rules: Rules<WriterConfig, WriterState> = {
 
 /** Submits one edit of the revision that its node has stored. It also stands in for the controller. */
 export const Writer: Machine<WriterConfig, WriterState, {
-  hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | NoSpace | Answer,
-  emits: FirstCib | Serving | Ask,
+  hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | NoSpace | RequestAnswered,
+  emits: FirstCib | Serving | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -247,9 +247,17 @@ export const Writer: Machine<WriterConfig, WriterState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [QuorumChangedShape, SynchronizedShape, SaveCibShape, WriteShape, StaleShape, NoSpaceShape, AnswerShape],
+  hears: [
+    QuorumChangedShape,
+    SynchronizedShape,
+    SaveCibShape,
+    WriteShape,
+    StaleShape,
+    NoSpaceShape,
+    RequestAnsweredShape,
+  ],
   sends: [],
-  emits: [FirstCibShape, ServingShape, AskShape],
+  emits: [FirstCibShape, ServingShape, SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

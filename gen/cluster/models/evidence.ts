@@ -37,26 +37,26 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Released, ReleasedShape } from '../../cluster/controller.ts'
+import { type ReadyToExit, ReadyToExitShape } from '../../cluster/controller.ts'
 import { providedBy } from '../../cluster/fence-devices.ts'
-import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
+import { type CallFenceAgent, CallFenceAgentShape, type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
 import { type ConfirmationDecided, ConfirmationDecidedShape } from '../../cluster/gate/confirmation.ts'
 import { lastAction } from '../../cluster/history-entries.ts'
 import {
   type Announced,
   AnnouncedShape,
+  type ApplyRequest,
+  ApplyRequestShape,
   type Finished,
   FinishedShape,
   type FirstCib,
   FirstCibShape,
-  type Obey,
-  ObeyShape,
   type Planned,
   PlannedShape,
   type Replica,
   ReplicaShape,
 } from '../../cluster/messages.ts'
-import { type Own, OwnShape } from '../../cluster/outcomes.ts'
+import { type NodeHistory, NodeHistoryShape } from '../../cluster/outcomes.ts'
 import { type Role, RoleShape, activated, deactivated, placesOf, withinLimit } from '../../cluster/properties.ts'
 import { type RemoteStarted, RemoteStartedShape } from '../../cluster/remote-executor.ts'
 import { $hashes } from '../../hashes.ts'
@@ -73,7 +73,7 @@ import {
   taskStart,
   taskStop,
 } from '../../policy/ocf.ts'
-import { type Work_, stopped, topOf } from '../../policy/state.ts'
+import { type SchedulerState, stopped, topOf } from '../../policy/state.ts'
 import { promotedMax } from '../../policy/unpack/resources.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
@@ -88,7 +88,7 @@ const { itemAt, valueAt } = partialOps(file)
 
 export type ResumedController = Rec & {
   readonly kind: 'ResumedController'
-  readonly own: Own
+  readonly own: NodeHistory
   readonly replica: Replica
 }
 
@@ -98,7 +98,7 @@ export const ResumedControllerShape: RecordShape = {
   kind: 'record',
   name: 'ResumedController',
   tag: true,
-  fields: [{ name: 'own', shape: OwnShape }, { name: 'replica', shape: ReplicaShape }],
+  fields: [{ name: 'own', shape: NodeHistoryShape }, { name: 'replica', shape: ReplicaShape }],
 }
 
 export const ResumedRemoteExecutorShape: RecordShape = {
@@ -113,7 +113,7 @@ const Role$ = maker<Role>('resource', 'promoted')
 /**
  * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
  */
-export function limitsIn(work: Work_): SortedMap<Role, number> {
+export function limitsIn(work: SchedulerState): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
     const resource = itemAt(work.resources, r, '24:20')
@@ -218,7 +218,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .with('start', () => () => {})
     .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
     .with('Finished', () => (x, { body, at }) => onFinished(x, body as Finished, at))
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
     .with('Announced', () => onlyFor(
       'word',
@@ -226,7 +226,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
       'the message ends no activity',
       (x, { body, at }) => onAnnounced(x, body as Announced, at),
     ))
-    .with('Obey', () => (x, { body, at }) => onObey(x, body as Obey, at))
+    .with('Obey', () => (x, { body, at }) => onApplyRequest(x, body as ApplyRequest, at))
     .with('ConfirmationDecided', () => (x, { body, at }) => onConfirmationDecided(x, body as ConfirmationDecided, at))
     .with('Regular', () => (x, { at }) => onRegular(x, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
@@ -291,7 +291,7 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
 /**
  * An agent's metadata may make a device a fabric device, whatever the CIB says. Such a device is never told to reboot.
  */
-function onShoot(x: RecordedActivityWork, { action }: Shoot, node: NodeId): void {
+function onCallFenceAgent(x: RecordedActivityWork, { action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(29, among<string>(action, 'off', 'on'))) {
     state.isolates = x.wrote(30, true)
@@ -345,7 +345,7 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   }
 }
 
-function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
+function onApplyRequest(x: RecordedActivityWork, { order }: ApplyRequest, node: NodeId): void {
   const { state } = x
   if (!x.asked(36, order.kind === 'ConfirmFenced')) return x.refuse(36) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
@@ -641,10 +641,10 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
   hears: [
     PlannedShape,
     FinishedShape,
-    ShootShape,
+    CallFenceAgentShape,
     FencingOverShape,
     AnnouncedShape,
-    ObeyShape,
+    ApplyRequestShape,
     ConfirmationDecidedShape,
     RegularShape,
     UnrecordedShape,
@@ -707,14 +707,14 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
   return match<string, Reaction<RecordedFencingWork>>(name)
     .with('start', () => () => {})
     .with('Planned', () => (x, { body, at }) => onPlannedOfRecordedFencing(x, body as Planned, at))
-    .with('Shoot', () => (x, { body, at }) => onShootOfRecordedFencing(x, body as Shoot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgentOfRecordedFencing(x, body as CallFenceAgent, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOverOfRecordedFencing(x, body as FencingOver, at))
     .with('FirstCib', () => (x, { at }) => onFirstCibOfRecordedFencing(x, at))
     .with('RemoteStarted', () => (x, { at }) => onRemoteStartedOfRecordedFencing(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecordedOfRecordedFencing(x, at))
     .with('Regular', () => (x, { body, at }) => onRegularOfRecordedFencing(x, body as Regular, at))
     .with('Finished', () => (x, { body, at }) => onFinishedOfRecordedFencing(x, body as Finished, at))
-    .with('Released', () => (x, { at }) => onReleased(x, at))
+    .with('Released', () => (x, { at }) => onReadyToExit(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -723,7 +723,11 @@ function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Plan
   state.isolates = x.wrote(3, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-function onShootOfRecordedFencing(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
+function onCallFenceAgentOfRecordedFencing(
+  x: RecordedFencingWork,
+  { node: target, action }: CallFenceAgent,
+  node: NodeId,
+): void {
   const { state } = x
   if (x.asked(4, action === 'off')) {
     state.switchedOff = x.wrote(5, union(state.switchedOff, setOf<NodeId>([target])))
@@ -779,7 +783,7 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-function onReleased(x: RecordedFencingWork, node: NodeId): void {
+function onReadyToExit(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(15, 'neverExits', !has(keysOf(state.survivors), node))
 }
@@ -843,14 +847,14 @@ export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingStat
   receives: [],
   hears: [
     PlannedShape,
-    ShootShape,
+    CallFenceAgentShape,
     FencingOverShape,
     FirstCibShape,
     RemoteStartedShape,
     UnrecordedShape,
     RegularShape,
     FinishedShape,
-    ReleasedShape,
+    ReadyToExitShape,
   ],
   sends: [],
   emits: [],

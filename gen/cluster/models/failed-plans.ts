@@ -19,13 +19,13 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
-  type Ask,
-  AskShape,
   type Cluster,
+  type ClusterRequest,
   ClusterShape,
-  type Order,
   type Reconfigured,
   ReconfiguredShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
@@ -51,12 +51,12 @@ export const SpoilCopyShape: RecordShape = { kind: 'record', name: 'SpoilCopy', 
 
 const Known$ = maker<Rule>('kind', 'holds')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
-const Needs$ = maker<Constraint>('kind', '_1')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 
 /** A location for a resource that does not exist is a runtime error in the scheduler. */
 export function unplannable(given2: Cluster): Cluster {
@@ -71,7 +71,9 @@ export function unplannable(given2: Cluster): Cluster {
     discovery: 'always',
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: append(given3.cib.constraints, Places$({ kind: 'Places', _1: location })) }),
+    cib: alter(given3.cib, {
+      constraints: append(given3.cib.constraints, RscLocation$({ kind: 'Places', _1: location })),
+    }),
   })
   return given3
 }
@@ -82,7 +84,7 @@ export function demotingAtLoss(given2: Cluster): Cluster {
     cib: alter(given3.cib, {
       constraints: append(
         given3.cib.constraints,
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'demote' }) }),
+        RscTicket$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'demote' }) }),
       ),
     }),
   })
@@ -150,7 +152,7 @@ function onToggleCib(x: SpoilerWork): void {
     ? unplannable(itemAt(state.original, 0, '53:66'))
     : itemAt(state.original, 0, '53:84')
   state.isSpoilt = x.wrote(5, false)
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: int(-10 - state.toggles, '55:28'),
     order: Configure$({ kind: 'Configure', cluster: next, changed: emptySet<string>() }),
@@ -198,7 +200,7 @@ const rules: Rules<SpoilerConfig, SpoilerState> = {
 
 export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   hears: Synchronized | ToggleCib | SpoilCopy,
-  emits: Reconfigured | Ask,
+  emits: Reconfigured | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -212,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   receives: [],
   hears: [SynchronizedShape, ToggleCibShape, SpoilCopyShape],
   sends: [],
-  emits: [ReconfiguredShape, AskShape],
+  emits: [ReconfiguredShape, SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

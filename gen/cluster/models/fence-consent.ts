@@ -39,35 +39,40 @@ import {
   SwitchOnTimedOutShape,
 } from '../../cluster/fence-scheduler.ts'
 import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
   type FencingOver,
   FencingOverShape,
+  type QueryTopology,
+  QueryTopologyShape,
   type Request,
-  type Shoot,
-  ShootShape,
-  type Shot,
-  ShotShape,
-  type Survey,
-  SurveyShape,
-  type Surveyed,
-  SurveyedShape,
+  type TopologyResult,
+  TopologyResultShape,
 } from '../../cluster/fencer.ts'
 import {
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  CibWordShape,
+  type ClusterRequest,
+  type ControllerMessage,
+  ControllerMessageShape,
   type FencingOrdered,
   FencingOrderedShape,
-  type Order,
   type ProtocolAgreed,
   ProtocolAgreedShape,
   type Serving,
   ServingShape,
 } from '../../cluster/messages.ts'
 import { working } from '../../cluster/models/abstract-ring.ts'
-import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import {
+  type DeliverMessage,
+  DeliverMessageShape,
+  type MulticastMessage,
+  MulticastMessageShape,
+} from '../../cluster/models/watchdog.ts'
 import { protocolVersion } from '../../cluster/versions.ts'
 import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
@@ -132,11 +137,11 @@ export const FencingAcceptedShape: RecordShape = { kind: 'record', name: 'Fencin
 const sends$ = maker<Named>('kind')
 const acts$ = maker<Acts>('kind', 'device', 'action')
 const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
-const HasQuorum$ = maker<CibWord>('kind', 'now')
+const HasQuorum$ = maker<ControllerMessage>('kind', 'now')
 const Announce$ = maker<Announce>('kind', 'word')
-const Fence$ = maker<Order>('kind', 'node', 'action')
-const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
-const CastWord$ = maker<CastWord>('kind', 'payload')
+const Fence$ = maker<ClusterRequest>('kind', 'node', 'action')
+const RequestSubmitted$ = maker<ControllerMessage>('kind', 'id', 'order', 'base')
+const MulticastMessage$ = maker<MulticastMessage>('kind', 'payload')
 const FencingAccepted$ = maker<FencingAccepted>('kind')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Request$ = maker<Request>(
@@ -155,9 +160,9 @@ const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
-const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
+const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
 const Acted$ = maker<Acted>('kind', 'device', 'action', 'orphaned')
-const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
+const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
 
 export interface FencerHostConfig {
   readonly fabric: boolean
@@ -172,7 +177,7 @@ export interface FencerHostState {
   readonly unusable: SortedSet<string>
   readonly demanded: boolean
   readonly holding: boolean
-  readonly held: List<CibWord>
+  readonly held: List<ControllerMessage>
   /** The number of held messages that are from earlier rings. */
   readonly outdated: number
   readonly armed: SortedSet<Named>
@@ -195,7 +200,7 @@ function freshOfFencerHost(): FencerHostState {
     unusable: emptySet<string>(),
     demanded: false,
     holding: false,
-    held: List.of<CibWord>(),
+    held: List.of<ControllerMessage>(),
     outdated: 0,
     armed: emptySet(),
   }
@@ -225,9 +230,9 @@ function reactOfFencerHost(name: string): Reaction<FencerHostWork> {
     .with('HoldMulticasts', () => x => onHoldMulticasts(x))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('sends', () => x => onSends(x))
-    .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
-    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
-    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('GotWord', () => (x, { body }) => onDeliverMessage(x, body as DeliverMessage))
+    .with('Survey', () => (x, { body }) => onQueryTopology(x, body as QueryTopology))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
     .with('acts', () => (x, { body }) => onActs(x, body as Acts))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -260,7 +265,12 @@ function onDemand(x: FencerHostWork, { action }: Demand): void {
   if (!x.asked(5, size(state.view) > 1 && size(state.unreported) === 0)) return x.refuse(5)
   x.emit(Announce$({
     kind: 'Announce',
-    word: Asked$({ kind: 'Asked', id: 0, order: Fence$({ kind: 'Fence', node: config.target, action }), base: 0 }),
+    word: RequestSubmitted$({
+      kind: 'Asked',
+      id: 0,
+      order: Fence$({ kind: 'Fence', node: config.target, action }),
+      base: 0,
+    }),
   }))
 }
 
@@ -275,7 +285,7 @@ function onAnnounce(x: FencerHostWork, { word: msg }: Announce): void {
     state.held = x.wrote(8, append(state.held, msg))
     x.arm(sends, 1000)
   } else {
-    x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
+    x.emit(MulticastMessage$({ kind: 'CastWord', payload: msg }))
   }
 }
 
@@ -285,7 +295,7 @@ function onSends(x: FencerHostWork): void {
   const isStale = state.outdated > 0 &&
     (itemAt(state.held, 0, '69:37').kind === 'HasQuorum' || itemAt(state.held, 0, '69:64').kind === 'Asked')
   if (x.asked(9, !isStale)) {
-    x.emit(CastWord$({ kind: 'CastWord', payload: itemAt(state.held, 0, '70:53') }))
+    x.emit(MulticastMessage$({ kind: 'CastWord', payload: itemAt(state.held, 0, '70:53') }))
   }
   state.held = x.wrote(10, drop(state.held, 1))
   state.outdated = x.wrote(11, Math.max(0, int(state.outdated - 1, '72:24')))
@@ -294,7 +304,7 @@ function onSends(x: FencerHostWork): void {
   }
 }
 
-function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
+function onDeliverMessage(x: FencerHostWork, { payload, from: from2 }: DeliverMessage): void {
   const { state } = x
   matched: {
     if (payload.kind === 'Fenced') {
@@ -338,11 +348,11 @@ function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
   }
 }
 
-function onSurvey(x: FencerHostWork, { node }: Survey): void {
+function onQueryTopology(x: FencerHostWork, { node }: QueryTopology): void {
   const { config } = x
   const right = alter(working, { name: 'right', automatic: config.fabric })
   const level = Level$({ index: 1, selector: 'd', byName: true, devices: List.of<string>('left', 'right') })
-  x.emit(Surveyed$({
+  x.emit(TopologyResult$({
     kind: 'Surveyed',
     node,
     topology: Topology$({
@@ -352,14 +362,14 @@ function onSurvey(x: FencerHostWork, { node }: Survey): void {
   }))
 }
 
-function onShoot(x: FencerHostWork, { device, action }: Shoot): void {
+function onCallFenceAgent(x: FencerHostWork, { device, action }: CallFenceAgent): void {
   x.arm(acts(device, action), 1000)
 }
 
 function onActs(x: FencerHostWork, { device, action }: Acts): void {
   const { config } = x
   x.emit(Acted$({ kind: 'Acted', device, action, orphaned: false }))
-  x.emit(Shot$({ kind: 'Shot', device, node: config.target, done: true, inconclusive: false }))
+  x.emit(FenceAgentResult$({ kind: 'Shot', device, node: config.target, done: true, inconclusive: false }))
 }
 
 const settingsOfFencerHost: Settings<FencerHostConfig> = {
@@ -403,7 +413,7 @@ const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
     { name: 'unusable', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'demanded', shape: { kind: 'bool' }, durable: false },
     { name: 'holding', shape: { kind: 'bool' }, durable: false },
-    { name: 'held', shape: { kind: 'list', of: CibWordShape }, durable: false },
+    { name: 'held', shape: { kind: 'list', of: ControllerMessageShape }, durable: false },
     { name: 'outdated', shape: { kind: 'int' }, durable: false },
   ],
   fresh: freshOfFencerHost,
@@ -413,17 +423,17 @@ const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
 
 /** Stands in for the controller and the agents. */
 export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
-  hears: Bar | Regular | Demand | HoldMulticasts | Announce | GotWord | Survey | Shoot,
+  hears: Bar | Regular | Demand | HoldMulticasts | Announce | DeliverMessage | QueryTopology | CallFenceAgent,
   emits: ProtocolAgreed
     | Announce
-    | CastWord
+    | MulticastMessage
     | FencingAccepted
     | Serving
     | FencingOrdered
     | Announced
-    | Surveyed
+    | TopologyResult
     | Acted
-    | Shot,
+    | FenceAgentResult,
   messages: never,
 }> = {
   kind: 'machine',
@@ -449,22 +459,22 @@ export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
     DemandShape,
     HoldMulticastsShape,
     AnnounceShape,
-    GotWordShape,
-    SurveyShape,
-    ShootShape,
+    DeliverMessageShape,
+    QueryTopologyShape,
+    CallFenceAgentShape,
   ],
   sends: [],
   emits: [
     ProtocolAgreedShape,
     AnnounceShape,
-    CastWordShape,
+    MulticastMessageShape,
     FencingAcceptedShape,
     ServingShape,
     FencingOrderedShape,
     AnnouncedShape,
-    SurveyedShape,
+    TopologyResultShape,
     ActedShape,
-    ShotShape,
+    FenceAgentResultShape,
   ],
   sites: sitesOfFencerHost,
   rules: rulesOfFencerHost,
@@ -519,7 +529,7 @@ function copyOfWiring(state: WiringState): Open<WiringState> {
 function reactOfWiring(name: string): Reaction<WiringWork> {
   return match<string, Reaction<WiringWork>>(name)
     .with('start', () => () => {})
-    .with('Shoot', () => (x, { body, at }) => onShootOfWiring(x, body as Shoot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgentOfWiring(x, body as CallFenceAgent, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('Acted', () => (x, { body, at }) => onActed(x, body as Acted, at))
     .with('SwitchOnTimedOut', () => (x, { body, at }) => onSwitchOnTimedOut(x, body as SwitchOnTimedOut, at))
@@ -527,7 +537,7 @@ function reactOfWiring(name: string): Reaction<WiringWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onShootOfWiring(x: WiringWork, { device, action }: Shoot, node: NodeId): void {
+function onCallFenceAgentOfWiring(x: WiringWork, { device, action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(0, action === 'on')) {
     state.calling = x.wrote(1, union(state.calling, setOf<NodeId>([node])))
@@ -622,7 +632,7 @@ export const Wiring: Machine<WiringConfig, WiringState> = {
   timers: [],
   receives: [],
   hears: [
-    ShootShape,
+    CallFenceAgentShape,
     ActedShape,
     SwitchOnTimedOutShape,
     FencingOverShape,

@@ -22,7 +22,12 @@ import type { Call } from '../../cluster/fence-levels.ts'
 import { type FencingFailed, FencingFailedShape } from '../../cluster/fence-scheduler.ts'
 import { type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
 import { type Announce, AnnounceShape, type Announced, AnnouncedShape } from '../../cluster/messages.ts'
-import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import {
+  type DeliverMessage,
+  DeliverMessageShape,
+  type MulticastMessage,
+  MulticastMessageShape,
+} from '../../cluster/models/watchdog.ts'
 import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 
@@ -41,7 +46,7 @@ export const ConcludeShape: RecordShape = {
 }
 
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const CastWord$ = maker<CastWord>('kind', 'payload')
+const MulticastMessage$ = maker<MulticastMessage>('kind', 'payload')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
 const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
@@ -80,7 +85,7 @@ function react(name: string): Reaction<ChroniclerWork> {
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
-    .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
+    .with('GotWord', () => (x, { body }) => onDeliverMessage(x, body as DeliverMessage))
     .with('Conclude', () => (x, { body }) => onConclude(x, body as Conclude))
     .with('DateEvent', () => (x, { body }) => onDateEvent(x, body as DateEvent))
     .otherwise(() => ignoring('not handled here'))
@@ -93,10 +98,10 @@ function onRegular(x: ChroniclerWork, { ring, members }: Regular): void {
 }
 
 function onAnnounce(x: ChroniclerWork, { word: msg }: Announce): void {
-  x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
+  x.emit(MulticastMessage$({ kind: 'CastWord', payload: msg }))
 }
 
-function onGotWord(x: ChroniclerWork, { payload, from: from2 }: GotWord): void {
+function onDeliverMessage(x: ChroniclerWork, { payload, from: from2 }: DeliverMessage): void {
   x.emit(Announced$({ kind: 'Announced', word: payload, from: from2 }))
 }
 
@@ -140,8 +145,8 @@ const rules: Rules<ChroniclerConfig, ChroniclerState> = {
 }
 
 export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
-  hears: Regular | Announce | GotWord | Conclude | DateEvent,
-  emits: SyncDone | CastWord | Announced | FencingOver | FencingFailed | EventDated,
+  hears: Regular | Announce | DeliverMessage | Conclude | DateEvent,
+  emits: SyncDone | MulticastMessage | Announced | FencingOver | FencingFailed | EventDated,
   messages: never,
 }> = {
   kind: 'machine',
@@ -153,9 +158,9 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [RegularShape, AnnounceShape, GotWordShape, ConcludeShape, DateEventShape],
+  hears: [RegularShape, AnnounceShape, DeliverMessageShape, ConcludeShape, DateEventShape],
   sends: [],
-  emits: [SyncDoneShape, CastWordShape, AnnouncedShape, FencingOverShape, FencingFailedShape, EventDatedShape],
+  emits: [SyncDoneShape, MulticastMessageShape, AnnouncedShape, FencingOverShape, FencingFailedShape, EventDatedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -19,12 +19,18 @@ import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../..
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Call, type Device, DeviceShape, type Level, type Topology } from '../../cluster/fence-levels.ts'
 import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
   type CallRevoked,
   CallRevokedShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
   type FencingOver,
   FencingOverShape,
   type FencingWanted,
   FencingWantedShape,
+  type QueryTopology,
+  QueryTopologyShape,
   type RebootBegan,
   RebootBeganShape,
   type RebootSettled,
@@ -32,18 +38,12 @@ import {
   type Rejoined,
   RejoinedShape,
   type Request,
-  type Shoot,
-  ShootShape,
-  type Shot,
-  ShotShape,
-  type Survey,
-  SurveyShape,
-  type Surveyed,
-  SurveyedShape,
   type SwitchedOffLate,
   SwitchedOffLateShape,
   type TargetRuns,
   TargetRunsShape,
+  type TopologyResult,
+  TopologyResultShape,
 } from '../../cluster/fencer.ts'
 import { working } from '../../cluster/models/abstract-ring.ts'
 import {
@@ -153,8 +153,8 @@ const replies$ = maker<Named>('kind')
 const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
-const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
-const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
+const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
+const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
 const TargetRuns$ = maker<TargetRuns>('kind', 'node')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
@@ -258,8 +258,8 @@ function reactOfSwitches(name: string): Reaction<SwitchesWork> {
   return match<string, Reaction<SwitchesWork>>(name)
     .with('start', () => x => onStart(x))
     .with('Flap', () => x => onFlap(x))
-    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
-    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Survey', () => (x, { body }) => onQueryTopology(x, body as QueryTopology))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
     .with('Refuse', () => x => onRefuse(x))
     .with('acts', () => (x, { body }) => onActs(x, body as Acts))
     .with('answers', () => x => onAnswers(x))
@@ -289,10 +289,10 @@ function onFlap(x: SwitchesWork): void {
   }
 }
 
-function onSurvey(x: SwitchesWork, { node }: Survey): void {
+function onQueryTopology(x: SwitchesWork, { node }: QueryTopology): void {
   const board = Level$({ index: 1, selector: 'b', byName: true, devices: List.of<string>('board') })
   const levels = List.of<Level>(alter(board, { index: 2, devices: List.of<string>('left', 'right') }), board)
-  x.emit(Surveyed$({
+  x.emit(TopologyResult$({
     kind: 'Surveyed',
     node,
     topology: Topology$({
@@ -302,7 +302,7 @@ function onSurvey(x: SwitchesWork, { node }: Survey): void {
   }))
 }
 
-function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
+function onCallFenceAgent(x: SwitchesWork, { device, action }: CallFenceAgent): void {
   const { state } = x
   state.called = x.wrote(7, device)
   state.worked = x.wrote(8, true)
@@ -333,7 +333,7 @@ function onActs(x: SwitchesWork, { action }: Acts): void {
 
 function onAnswers(x: SwitchesWork): void {
   const { state } = x
-  x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked, inconclusive: false }))
+  x.emit(FenceAgentResult$({ kind: 'Shot', device: state.called, node: 2, done: state.worked, inconclusive: false }))
 }
 
 function onRebootBegan(x: SwitchesWork): void {
@@ -437,8 +437,8 @@ const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
 }
 
 export const Switches: Machine<SwitchesConfig, SwitchesState, {
-  hears: Flap | Survey | Shoot | Refuse | RebootBegan | RebootSettled | SwitchedOffLate | FencingOver,
-  emits: Regular | FencingWanted | Rejoined | Surveyed | Shot | TargetRuns,
+  hears: Flap | QueryTopology | CallFenceAgent | Refuse | RebootBegan | RebootSettled | SwitchedOffLate | FencingOver,
+  emits: Regular | FencingWanted | Rejoined | TopologyResult | FenceAgentResult | TargetRuns,
   messages: never,
 }> = {
   kind: 'machine',
@@ -456,8 +456,8 @@ export const Switches: Machine<SwitchesConfig, SwitchesState, {
   receives: [],
   hears: [
     FlapShape,
-    SurveyShape,
-    ShootShape,
+    QueryTopologyShape,
+    CallFenceAgentShape,
     RefuseShape,
     RebootBeganShape,
     RebootSettledShape,
@@ -465,7 +465,7 @@ export const Switches: Machine<SwitchesConfig, SwitchesState, {
     FencingOverShape,
   ],
   sends: [],
-  emits: [RegularShape, FencingWantedShape, RejoinedShape, SurveyedShape, ShotShape, TargetRunsShape],
+  emits: [RegularShape, FencingWantedShape, RejoinedShape, TopologyResultShape, FenceAgentResultShape, TargetRunsShape],
   sites: sitesOfSwitches,
   rules: rulesOfSwitches,
   configure: (self, given) => configure(settingsOfSwitches, self, given),
@@ -505,19 +505,19 @@ function copyOfLevels(state: LevelsState): Open<LevelsState> {
 function reactOfLevels(name: string): Reaction<LevelsWork> {
   return match<string, Reaction<LevelsWork>>(name)
     .with('start', () => () => {})
-    .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
-    .with('Shoot', () => (x, { body, at }) => onShootOfLevels(x, body as Shoot, at))
+    .with('Shot', () => (x, { body, at }) => onFenceAgentResult(x, body as FenceAgentResult, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgentOfLevels(x, body as CallFenceAgent, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
+function onFenceAgentResult(x: LevelsWork, { device, done: done2 }: FenceAgentResult, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'board')) {
     state.boardFailed = x.wrote(1, !done2)
   }
 }
 
-function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
+function onCallFenceAgentOfLevels(x: LevelsWork, { device }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
 }
@@ -553,7 +553,7 @@ export const Levels: Machine<LevelsConfig, LevelsState> = {
   state: rulesOfLevels.state,
   timers: [],
   receives: [],
-  hears: [ShotShape, ShootShape],
+  hears: [FenceAgentResultShape, CallFenceAgentShape],
   sends: [],
   emits: [],
   sites: sitesOfLevels,
@@ -595,12 +595,12 @@ function copyOfDelayedBoard(state: DelayedBoardState): Open<DelayedBoardState> {
 function reactOfDelayedBoard(name: string): Reaction<DelayedBoardWork> {
   return match<string, Reaction<DelayedBoardWork>>(name)
     .with('start', () => () => {})
-    .with('Shoot', () => x => onShootOfDelayedBoard(x))
+    .with('Shoot', () => x => onCallFenceAgentOfDelayedBoard(x))
     .with('CallRevoked', () => x => onCallRevoked(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onShootOfDelayedBoard(x: DelayedBoardWork): void {
+function onCallFenceAgentOfDelayedBoard(x: DelayedBoardWork): void {
   const { state } = x
   state.revoked = x.wrote(0, false)
 }
@@ -633,7 +633,7 @@ const rulesOfDelayedBoard: Rules<DelayedBoardConfig, DelayedBoardState> = {
 
 /** A device that waits for its delay before it acts. */
 export const DelayedBoard: Machine<DelayedBoardConfig, DelayedBoardState, {
-  hears: Shoot | CallRevoked,
+  hears: CallFenceAgent | CallRevoked,
   emits: Refuse,
   messages: never,
 }> = {
@@ -646,7 +646,7 @@ export const DelayedBoard: Machine<DelayedBoardConfig, DelayedBoardState, {
   state: rulesOfDelayedBoard.state,
   timers: [],
   receives: [],
-  hears: [ShootShape, CallRevokedShape],
+  hears: [CallFenceAgentShape, CallRevokedShape],
   sends: [],
   emits: [RefuseShape],
   sites: sitesOfDelayedBoard,
@@ -784,8 +784,8 @@ function reactOfSupplyClient(name: string): Reaction<SupplyClientWork> {
     .with('start', () => () => {})
     .with('TakeTurn', () => x => onTakeTurn(x))
     .with('Merge', () => x => onMerge(x))
-    .with('Survey', () => (x, { body }) => onSurveyOfSupplyClient(x, body as Survey))
-    .with('Shoot', () => (x, { body }) => onShootOfSupplyClient(x, body as Shoot))
+    .with('Survey', () => (x, { body }) => onQueryTopologyOfSupplyClient(x, body as QueryTopology))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgentOfSupplyClient(x, body as CallFenceAgent))
     .with('SupplySwitched', () => (x, { body }) => onSupplySwitched(x, body as SupplySwitched))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -810,9 +810,9 @@ function onMerge(x: SupplyClientWork): void {
   x.emit(Regular$({ kind: 'Regular', ring: Ring$({ rep: 1, seq: 1 }), members: setOf<NodeId>([1, 2, 3]) }))
 }
 
-function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
+function onQueryTopologyOfSupplyClient(x: SupplyClientWork, { node }: QueryTopology): void {
   const level = Level$({ index: 1, selector: 'c', byName: true, devices: List.of<string>('left', 'right') })
-  x.emit(Surveyed$({
+  x.emit(TopologyResult$({
     kind: 'Surveyed',
     node,
     topology: Topology$({
@@ -822,12 +822,12 @@ function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   }))
 }
 
-function onShootOfSupplyClient(x: SupplyClientWork, { device, action }: Shoot): void {
+function onCallFenceAgentOfSupplyClient(x: SupplyClientWork, { device, action }: CallFenceAgent): void {
   x.send(SwitchSupply$({ kind: 'SwitchSupply', device, action }), 3)
 }
 
 function onSupplySwitched(x: SupplyClientWork, { device }: SupplySwitched): void {
-  x.emit(Shot$({ kind: 'Shot', device, node: 3, done: true, inconclusive: false }))
+  x.emit(FenceAgentResult$({ kind: 'Shot', device, node: 3, done: true, inconclusive: false }))
 }
 
 const settingsOfSupplyClient: Settings<SupplyClientConfig> = {
@@ -846,8 +846,8 @@ const rulesOfSupplyClient: Rules<SupplyClientConfig, SupplyClientState> = {
 }
 
 export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
-  hears: TakeTurn | Merge | Survey | Shoot,
-  emits: FencingWanted | Regular | Surveyed | Shot,
+  hears: TakeTurn | Merge | QueryTopology | CallFenceAgent,
+  emits: FencingWanted | Regular | TopologyResult | FenceAgentResult,
   messages: SupplySwitched | SwitchSupply,
 }> = {
   kind: 'machine',
@@ -859,9 +859,9 @@ export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   state: rulesOfSupplyClient.state,
   timers: [],
   receives: [SupplySwitchedShape],
-  hears: [TakeTurnShape, MergeShape, SurveyShape, ShootShape],
+  hears: [TakeTurnShape, MergeShape, QueryTopologyShape, CallFenceAgentShape],
   sends: [SwitchSupplyShape],
-  emits: [FencingWantedShape, RegularShape, SurveyedShape, ShotShape],
+  emits: [FencingWantedShape, RegularShape, TopologyResultShape, FenceAgentResultShape],
   sites: sitesOfSupplyClient,
   rules: rulesOfSupplyClient,
   configure: (self, given) => configure(settingsOfSupplyClient, self, given),
@@ -912,8 +912,8 @@ function reactOfFabric(name: string): Reaction<FabricWork> {
     .with('start', () => () => {})
     .with('Wire', () => (x, { body }) => onWire(x, body as Wire))
     .with('TakeTurn', () => x => onTakeTurnOfFabric(x))
-    .with('Survey', () => (x, { body }) => onSurveyOfFabric(x, body as Survey))
-    .with('Shoot', () => (x, { body }) => onShootOfFabric(x, body as Shoot))
+    .with('Survey', () => (x, { body }) => onQueryTopologyOfFabric(x, body as QueryTopology))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgentOfFabric(x, body as CallFenceAgent))
     .with('Refuse', () => x => onRefuseOfFabric(x))
     .with('switches', () => (x, { body }) => onSwitches(x, body as SwitchesTimer))
     .otherwise(() => ignoring('not handled here'))
@@ -949,15 +949,15 @@ function onTakeTurnOfFabric(x: FabricWork): void {
   }))
 }
 
-function onSurveyOfFabric(x: FabricWork, { node }: Survey): void {
+function onQueryTopologyOfFabric(x: FabricWork, { node }: QueryTopology): void {
   const { state } = x
   const levels = List.of<Level>(
     Level$({ index: 1, selector: 'b', byName: true, devices: new List<string>(state.level.items.map(d => d.name)) }),
   )
-  x.emit(Surveyed$({ kind: 'Surveyed', node, topology: Topology$({ levels, devices: state.level }) }))
+  x.emit(TopologyResult$({ kind: 'Surveyed', node, topology: Topology$({ levels, devices: state.level }) }))
 }
 
-function onShootOfFabric(x: FabricWork, { device, action }: Shoot): void {
+function onCallFenceAgentOfFabric(x: FabricWork, { device, action }: CallFenceAgent): void {
   x.arm(switches(device, action), 1000)
 }
 
@@ -979,7 +979,7 @@ function onSwitches(x: FabricWork, { device, action }: SwitchesTimer): void {
   } else {
     x.emit(Reconnected$({ kind: 'Reconnected', machine: 2, clean: false }))
   }
-  x.emit(Shot$({ kind: 'Shot', device, node: 2, done: !state.failing, inconclusive: false }))
+  x.emit(FenceAgentResult$({ kind: 'Shot', device, node: 2, done: !state.failing, inconclusive: false }))
   state.failing = x.wrote(5, false)
 }
 
@@ -1010,8 +1010,8 @@ const rulesOfFabric: Rules<FabricConfig, FabricState> = {
 }
 
 export const Fabric: Machine<FabricConfig, FabricState, {
-  hears: Wire | TakeTurn | Survey | Shoot | Refuse,
-  emits: FencingWanted | Surveyed | Isolated | Reconnected | Shot,
+  hears: Wire | TakeTurn | QueryTopology | CallFenceAgent | Refuse,
+  emits: FencingWanted | TopologyResult | Isolated | Reconnected | FenceAgentResult,
   messages: never,
 }> = {
   kind: 'machine',
@@ -1030,9 +1030,9 @@ export const Fabric: Machine<FabricConfig, FabricState, {
     },
   ],
   receives: [],
-  hears: [WireShape, TakeTurnShape, SurveyShape, ShootShape, RefuseShape],
+  hears: [WireShape, TakeTurnShape, QueryTopologyShape, CallFenceAgentShape, RefuseShape],
   sends: [],
-  emits: [FencingWantedShape, SurveyedShape, IsolatedShape, ReconnectedShape, ShotShape],
+  emits: [FencingWantedShape, TopologyResultShape, IsolatedShape, ReconnectedShape, FenceAgentResultShape],
   sites: sitesOfFabric,
   rules: rulesOfFabric,
   configure: (self, given) => configure(settingsOfFabric, self, given),

@@ -21,8 +21,8 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  type Place,
+  type ControllerMessage,
+  type SequenceNumber,
 } from '../../cluster/messages.ts'
 import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
@@ -31,8 +31,8 @@ import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/ty
 
 const file = 'spec/cluster/models/fragmentation.mu'
 
-const Place$ = maker<Place>('ring', 'index')
-const Expired$ = maker<CibWord>('kind', 'ring', 'ticket', 'place')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index')
+const Expired$ = maker<ControllerMessage>('kind', 'ring', 'ticket', 'place')
 const Announce$ = maker<Announce>('kind', 'word')
 
 export interface AnnouncerConfig {}
@@ -87,7 +87,7 @@ function onRegular(x: AnnouncerWork, { ring, members }: Regular): void {
   state.heard = x.wrote(2, emptySet<NodeId>())
   x.emit(Announce$({
     kind: 'Announce',
-    word: Expired$({ kind: 'Expired', ring, ticket: '', place: Place$({ ring, index: 0 }) }),
+    word: Expired$({ kind: 'Expired', ring, ticket: '', place: SequenceNumber$({ ring, index: 0 }) }),
   }))
 }
 

@@ -40,11 +40,11 @@ import { promotable, sized, withOnFail } from '../../cluster/models/cibs.ts'
 import { jobFor } from '../../cluster/models/gate-rules.ts'
 import { probe } from '../../cluster/models/world.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Instance,
   type Job,
-  type Own,
-  OwnShape,
+  type NodeHistory,
+  NodeHistoryShape,
   emptyHistory,
   historyOf,
   outcome,
@@ -54,7 +54,7 @@ import {
 } from '../../cluster/outcomes.ts'
 import { asOnline } from '../../cluster/peers.ts'
 import { $hashes } from '../../hashes.ts'
-import type { Failures, History, Outcome } from '../../policy/cib.ts'
+import type { FailCountEntry, History, OpHistoryEntry } from '../../policy/cib.ts'
 import {
   exitError,
   exitNotInstalled,
@@ -169,7 +169,7 @@ export const OperatorConfirmsShape: RecordShape = {
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
 const RoleConfirmation$ = maker<RoleConfirmation>('resource', 'number', 'node', 'role')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory', 'roles')
 const Slot$ = maker<Slot>('node', 'number')
 
@@ -197,7 +197,7 @@ export interface RoleWitnessConfig {
 
 export interface RoleWitnessState {
   readonly truth: number
-  readonly history: Own
+  readonly history: NodeHistory
   readonly record: RoleRecord
   /** The executor's queue. A stop may wait behind another action. */
   readonly queue: List<string>
@@ -378,12 +378,12 @@ function end(x: RoleWitnessWork, job: Job, code: number, lost: boolean): void {
   const { config, state } = x
   state.history = x.wrote(
     2,
-    withAgentResult(state.history, job, Ending$({ status: statusDone, code, at: 0, reason: '' }), true),
+    withAgentResult(state.history, job, AgentResult$({ status: statusDone, code, at: 0, reason: '' }), true),
   )
   state.history = x.wrote(
     3,
     alter(state.history, {
-      failures: new List<Failures>(
+      failures: new List<FailCountEntry>(
         state.history.failures.items.filter(f => f.task === taskDemote && !config.remembers).map(
           f => alter(f, { count: 1 })
         ),
@@ -395,7 +395,7 @@ function end(x: RoleWitnessWork, job: Job, code: number, lost: boolean): void {
     alter(state.history, {
       histories: new List<History>(
         state.history.histories.items.map(
-          h => alter(h, { outcomes: new List<Outcome>(h.outcomes.items.filter(o => !o.latest)) })
+          h => alter(h, { outcomes: new List<OpHistoryEntry>(h.outcomes.items.filter(o => !o.latest)) })
         ),
       ),
     }),
@@ -512,7 +512,7 @@ const sites: readonly Site[] = [
 const rules: Rules<RoleWitnessConfig, RoleWitnessState> = {
   state: [
     { name: 'truth', shape: { kind: 'int' }, durable: false },
-    { name: 'history', shape: OwnShape, durable: false },
+    { name: 'history', shape: NodeHistoryShape, durable: false },
     { name: 'record', shape: RoleRecordShape, durable: false },
     { name: 'queue', shape: { kind: 'list', of: { kind: 'text' } }, durable: false },
     { name: 'isUnseen', shape: { kind: 'bool' }, durable: false },

@@ -59,10 +59,10 @@ import { numeric } from '../../cluster/models/pairwise/features.ts'
 import { withReplica } from '../../cluster/models/unowned.ts'
 import { probe } from '../../cluster/models/world.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Instance,
   type Job,
-  type Own,
+  type NodeHistory,
   emptyHistory,
   historyOf,
   nodeHistoryOf,
@@ -103,10 +103,10 @@ export type AskGate = Rec & { readonly kind: 'AskGate' }
 
 export const AskGateShape: RecordShape = { kind: 'record', name: 'AskGate', tag: true, fields: [] }
 
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory', 'roles')
 const Route$ = maker<Route>('source', 'target')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 const NotConfigured$ = maker<Refusal>('kind')
 const NotMigratable$ = maker<Refusal>('kind')
@@ -134,7 +134,7 @@ export function probed(given2: Cluster): GateView {
   const history = withAgentResult(
     emptyHistory,
     probe,
-    Ending$({ status: statusDone, code: exitNotRunning, at: 0, reason: '' }),
+    AgentResult$({ status: statusDone, code: exitNotRunning, at: 0, reason: '' }),
     true,
   )
   const cib = alter(given2.cib, {
@@ -158,12 +158,12 @@ export function ran(view: GateView, node: NodeId, task: string, code: number | n
   view2 = alter(view2, {
     memory: rememberOperation(view2.memory, view2.cluster, job, task === taskMigrateTo ? 2 : node),
   })
-  let history: Own = withPendingOperation(nodeHistoryOf(itemAt(view2.cluster.cib.nodes, h, '41:52')), job)
+  let history: NodeHistory = withPendingOperation(nodeHistoryOf(itemAt(view2.cluster.cib.nodes, h, '41:52')), job)
   if (task === taskMigrateTo) {
     history = withMigrationRoute(history, job, Route$({ source: 'a', target: 'b' }), view2.cluster.cib)
   }
   if (code !== null) {
-    history = withAgentResult(history, job, Ending$({ status: statusDone, code, at: 0, reason: '' }), true)
+    history = withAgentResult(history, job, AgentResult$({ status: statusDone, code, at: 0, reason: '' }), true)
   } else {}
   view2 = alter(view2, {
     cluster: alter(view2.cluster, {
@@ -286,7 +286,7 @@ export function located(score: number, discovery: string): Cluster {
     const { _1: l } = it
     const location = alter(l, { score, discovery })
     cluster = alter(cluster, {
-      cib: alter(cluster.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: location })) }),
+      cib: alter(cluster.cib, { constraints: List.of<Constraint>(RscLocation$({ kind: 'Places', _1: location })) }),
     })
   } else {}
   return cluster

@@ -18,10 +18,10 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type ActivationRefused, ActivationRefusedShape } from '../../cluster/gate.ts'
-import { type Announced, AnnouncedShape, type CibWord } from '../../cluster/messages.ts'
+import { type Announced, AnnouncedShape, type ControllerMessage } from '../../cluster/messages.ts'
 import type { Features } from '../../cluster/models/pairwise/features.ts'
 import { probe } from '../../cluster/models/world.ts'
-import type { Ending, Job } from '../../cluster/outcomes.ts'
+import type { AgentResult, Job } from '../../cluster/outcomes.ts'
 import { $hashes } from '../../hashes.ts'
 import {
   exitError,
@@ -59,8 +59,8 @@ const Features$ = maker<Features>(
   'everywhere',
   'slowNode',
 )
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ran$ = maker<CibWord>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const OperationResult$ = maker<ControllerMessage>('kind', 'job', 'ending')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 
 export const failingStop: Features = Features$({
@@ -250,10 +250,10 @@ function reactOfMisleader(name: string): Reaction<MisleaderWork> {
 function onMislead(x: MisleaderWork): void {
   x.emit(Announced$({
     kind: 'Announced',
-    word: Ran$({
+    word: OperationResult$({
       kind: 'Ran',
       job: alter(startWeb(), { task: taskAsyncmon }),
-      ending: Ending$({ status: statusDone, code: exitError, at: 0, reason: '' }),
+      ending: AgentResult$({ status: statusDone, code: exitError, at: 0, reason: '' }),
     }),
     from: 1,
   }))

@@ -19,10 +19,10 @@ import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../..
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type ConsentAsked, ConsentAskedShape } from '../../cluster/fence-scheduler.ts'
 import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
   type NotSwitchingOff,
   NotSwitchingOffShape,
-  type Shoot,
-  ShootShape,
   type SwitchOnDecided,
   SwitchOnDecidedShape,
 } from '../../cluster/fencer.ts'
@@ -36,7 +36,12 @@ import {
   type View,
   ViewShape,
 } from '../../cluster/models/nodelist.ts'
-import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import {
+  type DeliverMessage,
+  DeliverMessageShape,
+  type MulticastMessage,
+  MulticastMessageShape,
+} from '../../cluster/models/watchdog.ts'
 import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring } from '../../totem/types.ts'
 
@@ -55,7 +60,7 @@ const Acted$ = maker<Acted>('kind', 'device', 'action', 'orphaned')
 const Highest$ = maker<Carried>('kind', 'seq')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Word$ = maker<Carried>('kind', 'word')
-const GotWord$ = maker<GotWord>('kind', 'payload', 'from')
+const DeliverMessage$ = maker<DeliverMessage>('kind', 'payload', 'from')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 
@@ -92,14 +97,14 @@ function copyOfSurvivingAgent(state: SurvivingAgentState): Open<SurvivingAgentSt
 /** Which handler takes an input of this name, or why none does. */
 function reactOfSurvivingAgent(name: string): Reaction<SurvivingAgentWork> {
   return match<string, Reaction<SurvivingAgentWork>>(name)
-    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
     .with('Acted', () => (x, { body }) => onActed(x, body as Acted))
     .with('start', () => x => onStart(x))
     .with('completes', () => (x, { body }) => onCompletes(x, body as Completes))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onShoot(x: SurvivingAgentWork, { device, action }: Shoot): void {
+function onCallFenceAgent(x: SurvivingAgentWork, { device, action }: CallFenceAgent): void {
   const { state } = x
   if (x.asked(0, action === 'on')) {
     state.switchingDevice = x.wrote(1, device)
@@ -151,7 +156,7 @@ const rulesOfSurvivingAgent: Rules<SurvivingAgentConfig, SurvivingAgentState> = 
 
 /** Completes a killed daemon's call of `on`, at any time after the restart. */
 export const SurvivingAgent: Machine<SurvivingAgentConfig, SurvivingAgentState, {
-  hears: Shoot | Acted,
+  hears: CallFenceAgent | Acted,
   emits: Acted,
   messages: never,
 }> = {
@@ -164,7 +169,7 @@ export const SurvivingAgent: Machine<SurvivingAgentConfig, SurvivingAgentState, 
   state: rulesOfSurvivingAgent.state,
   timers: [{ kind: 'record', name: 'completes', tag: true, fields: [{ name: 'device', shape: { kind: 'text' } }] }],
   receives: [],
-  hears: [ShootShape, ActedShape],
+  hears: [CallFenceAgentShape, ActedShape],
   sends: [],
   emits: [ActedShape],
   sites: sitesOfSurvivingAgent,
@@ -213,7 +218,7 @@ function reactOfNumberedRings(name: string): Reaction<NumberedRingsWork> {
   return match<string, Reaction<NumberedRingsWork>>(name)
     .with('start', () => () => {})
     .with('View', () => (x, { body }) => onView(x, body as View))
-    .with('CastWord', () => (x, { body }) => onCastWord(x, body as CastWord))
+    .with('CastWord', () => (x, { body }) => onMulticastMessage(x, body as MulticastMessage))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -225,7 +230,7 @@ function onView(x: NumberedRingsWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-function onCastWord(x: NumberedRingsWork, { payload }: CastWord): void {
+function onMulticastMessage(x: NumberedRingsWork, { payload }: MulticastMessage): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: payload }) }))
 }
 
@@ -233,7 +238,7 @@ function onDeliver(x: NumberedRingsWork, { payload, from: from2 }: Deliver): voi
   const { state } = x
   if (payload.kind === 'Word') {
     const { word: msg } = payload
-    x.emit(GotWord$({ kind: 'GotWord', payload: msg, from: from2 }))
+    x.emit(DeliverMessage$({ kind: 'GotWord', payload: msg, from: from2 }))
   } else {
     const { seq } = payload
     state.highest = x.wrote(2, Math.max(state.highest, int(seq + 1, '52:33')))
@@ -275,8 +280,8 @@ const rulesOfNumberedRings: Rules<NumberedRingsConfig, NumberedRingsState> = {
 
 /** Gives the abstract views increasing ring ids, by which the members recognise late messages. */
 export const NumberedRings: Machine<NumberedRingsConfig, NumberedRingsState, {
-  hears: View | CastWord | Deliver,
-  emits: Multicast | GotWord | Regular,
+  hears: View | MulticastMessage | Deliver,
+  emits: Multicast | DeliverMessage | Regular,
   messages: never,
 }> = {
   kind: 'machine',
@@ -288,9 +293,9 @@ export const NumberedRings: Machine<NumberedRingsConfig, NumberedRingsState, {
   state: rulesOfNumberedRings.state,
   timers: [],
   receives: [],
-  hears: [ViewShape, CastWordShape, DeliverShape],
+  hears: [ViewShape, MulticastMessageShape, DeliverShape],
   sends: [],
-  emits: [MulticastShape, GotWordShape, RegularShape],
+  emits: [MulticastShape, DeliverMessageShape, RegularShape],
   sites: sitesOfNumberedRings,
   rules: rulesOfNumberedRings,
   configure: (self, given) => configure(settingsOfNumberedRings, self, given),

@@ -40,23 +40,23 @@ import type { Call } from '../../cluster/fence-levels.ts'
 import { type FencingOver, FencingOverShape, type FencingWanted, FencingWantedShape } from '../../cluster/fencer.ts'
 import type { NodeName, NodelistFile } from '../../cluster/identity.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type Ask,
-  AskShape,
   type Cluster,
+  type ClusterRequest,
   type Configuration,
-  type Ended,
-  EndedShape,
   type FirstCib,
   FirstCibShape,
-  type Order,
   type Planned,
   PlannedShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
@@ -71,7 +71,7 @@ import {
   ViewShape,
 } from '../../cluster/models/nodelist.ts'
 import { type Listing, type Relisted, RelistedShape } from '../../cluster/nodelist.ts'
-import type { Ending } from '../../cluster/outcomes.ts'
+import type { AgentResult } from '../../cluster/outcomes.ts'
 import { type Home, HomeShape } from '../../cluster/provenance.ts'
 import {
   type CibLoaded,
@@ -238,7 +238,7 @@ const Home$ = maker<Home>('name', 'keys', 'nodes', 'firstCib')
 const Listing$ = maker<Listing>('dynamic', 'version', 'ids')
 const Known$ = maker<Rule>('kind', 'holds')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Revision$ = maker<Revision>('ring', 'epoch')
@@ -250,10 +250,10 @@ const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const HomeLoaded$ = maker<HomeLoaded>('kind', 'home')
 const KeptNamesLoaded$ = maker<KeptNamesLoaded>('kind', 'kept')
 const Relisted$ = maker<Relisted>('kind', 'listing', 'succeeded')
-const Retire$ = maker<Order>('kind')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const RequestShutdown$ = maker<ClusterRequest>('kind')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 const SupplyCib$ = maker<SupplyCib>('kind', 'cluster')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
 const Highest$ = maker<Carried>('kind', 'seq')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Word$ = maker<Carried>('kind', 'word')
@@ -262,8 +262,8 @@ const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const MachineRuns$ = maker<MachineRuns>('kind', 'name', 'active')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 const MachineFenced$ = maker<MachineFenced>('kind', 'name', 'node')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
 const NodeName$ = maker<NodeName>('name', 'key', 'id', 'unnamed', 'satellite')
@@ -311,7 +311,7 @@ export function cibWith(source: string, names: List<string>, hosts: SortedMap<No
   }
   cib = alter(cib, {
     constraints: List.of<Constraint>(
-      Places$({
+      RscLocation$({
         kind: 'Places',
         _1: Location$({
           name: '',
@@ -465,7 +465,7 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .with('View', () => (x, { body }) => onView(x, body as View))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('FencingWanted', () => (x, { body }) => onFencingWanted(x, body as FencingWanted))
     .with('fences', () => x => onFences(x))
     .otherwise(() => ignoring('not handled here'))
@@ -542,12 +542,12 @@ function onListStoredName(x: InstallationWork): void {
 }
 
 function onStopNode(x: InstallationWork): void {
-  x.emit(Ask$({ kind: 'Ask', id: 2, order: Retire$({ kind: 'Retire' }) }))
+  x.emit(SubmitRequest$({ kind: 'Ask', id: 2, order: RequestShutdown$({ kind: 'Retire' }) }))
 }
 
 function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): void {
   x.emit(SupplyCib$({ kind: 'SupplyCib', cluster: exported(export2) }))
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 1,
     order: Configure$({ kind: 'Configure', cluster: exported(export2), changed: emptySet<string>() }),
@@ -591,16 +591,16 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-function onRun(x: InstallationWork, { job }: Run): void {
+function onRunAgent(x: InstallationWork, { job }: RunAgent): void {
   const { state } = x
   if (x.asked(35, job.task !== taskMonitor)) {
     state.active = x.wrote(36, job.task === taskStart)
     x.emit(MachineRuns$({ kind: 'MachineRuns', name: state.name, active: state.active }))
   }
-  x.emit(Ended$({
+  x.emit(AgentExited$({
     kind: 'Ended',
     job,
-    ending: Ending$({
+    ending: AgentResult$({
       status: statusDone,
       code: state.active || job.task === taskStop ? exitOk : exitNotRunning,
       at: 0,
@@ -773,7 +773,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     | View
     | Announce
     | Deliver
-    | Run
+    | RunAgent
     | FencingWanted,
   emits: Described
     | MachineBooted
@@ -781,7 +781,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     | HomeLoaded
     | KeptNamesLoaded
     | Relisted
-    | Ask
+    | SubmitRequest
     | SupplyCib
     | Multicast
     | Announced
@@ -789,7 +789,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     | QuorumChanged
     | SyncDone
     | MachineRuns
-    | Ended
+    | AgentExited
     | MachineFenced
     | FencingOver,
   messages: never,
@@ -817,7 +817,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     ViewShape,
     AnnounceShape,
     DeliverShape,
-    RunShape,
+    RunAgentShape,
     FencingWantedShape,
   ],
   sends: [],
@@ -828,7 +828,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     HomeLoadedShape,
     KeptNamesLoadedShape,
     RelistedShape,
-    AskShape,
+    SubmitRequestShape,
     SupplyCibShape,
     MulticastShape,
     AnnouncedShape,
@@ -836,7 +836,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     QuorumChangedShape,
     SyncDoneShape,
     MachineRunsShape,
-    EndedShape,
+    AgentExitedShape,
     MachineFencedShape,
     FencingOverShape,
   ],

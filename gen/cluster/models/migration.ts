@@ -20,30 +20,30 @@ import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../sr
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { activeRecordAfter, usesRecordedCall } from '../../cluster/agent-calls.ts'
 import {
-  type Ask,
-  AskShape,
+  type AgentExited,
+  AgentExitedShape,
   type Cluster,
+  type ClusterRequest,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
   type Execute,
   ExecuteShape,
-  type Order,
   type ParametersCompared,
   ParametersComparedShape,
   type Planned,
   PlannedShape,
   type Reconfigured,
   ReconfiguredShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { preferring, set, sized, trial, value, withAddressAfter } from '../../cluster/models/cibs.ts'
 import { type Command, CommandShape, type Fail, FailShape, labelIn } from '../../cluster/models/world.ts'
-import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
 import { $hashes } from '../../hashes.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
@@ -117,12 +117,12 @@ export const DeleteGuestShape: RecordShape = { kind: 'record', name: 'DeleteGues
 
 const GuestResult$ = maker<GuestResult>('kind', 'job', 'code', 'definition')
 const copies$ = maker<Copies>('kind', 'job')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 const Command$ = maker<Command>('kind', 'wish')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 const GuestCall$ = maker<GuestCall>('kind', 'job', 'target', 'definition')
 
 export function migrating(given2: Cluster): Cluster {
@@ -455,7 +455,7 @@ function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
     .with('Evacuate', () => x => onEvacuate(x))
     .with('Execute', () => (x, { body }) => onExecute(x, body as Execute))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('copies', () => (x, { body }) => onCopies(x, body as Copies))
     .with('GuestResult', () => (x, { body }) => onGuestResult(x, body as GuestResult))
     .otherwise(() => ignoring('not handled here'))
@@ -488,7 +488,7 @@ function onDeleteGuest(x: GuestAgentWork): void {
       resources: new List<ResourceEntry>(without2.cib.resources.items.filter(r => r.name !== 'web')),
     }),
   })
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 0,
     order: Configure$({ kind: 'Configure', cluster: without2, changed: emptySet<string>() }),
@@ -513,14 +513,14 @@ function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): voi
   }))
 }
 
-function onRun(x: GuestAgentWork, { job }: Run): void {
+function onRunAgent(x: GuestAgentWork, { job }: RunAgent): void {
   const { config, self, state } = x
   if (x.asked(8, job.name === 'address')) {
     state.startedAddress = x.wrote(9, state.startedAddress || job.task === taskStart)
-    x.emit(Ended$({
+    x.emit(AgentExited$({
       kind: 'Ended',
       job,
-      ending: Ending$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
+      ending: AgentResult$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
     }))
     return
   }
@@ -570,7 +570,7 @@ function end(x: GuestAgentWork, job: Job, code: number, definition: string): voi
     // the record stays
   }
   state.reprobing = x.wrote(2, false)
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+  x.emit(AgentExited$({ kind: 'Ended', job, ending: AgentResult$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
@@ -615,8 +615,8 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
 
 /** Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does. */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
-  hears: Synchronized | Reconfigured | Planned | DeleteGuest | Evacuate | Execute | CompareParameters | Run,
-  emits: Ended | Ask | Command | ParametersCompared,
+  hears: Synchronized | Reconfigured | Planned | DeleteGuest | Evacuate | Execute | CompareParameters | RunAgent,
+  emits: AgentExited | SubmitRequest | Command | ParametersCompared,
   messages: GuestResult | GuestCall,
 }> = {
   kind: 'machine',
@@ -636,10 +636,10 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
     EvacuateShape,
     ExecuteShape,
     CompareParametersShape,
-    RunShape,
+    RunAgentShape,
   ],
   sends: [GuestCallShape],
-  emits: [EndedShape, AskShape, CommandShape, ParametersComparedShape],
+  emits: [AgentExitedShape, SubmitRequestShape, CommandShape, ParametersComparedShape],
   sites: sitesOfGuestAgent,
   rules: rulesOfGuestAgent,
   configure: (self, given) => configure(settingsOfGuestAgent, self, given),

@@ -34,34 +34,34 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import type { Call } from '../../cluster/fence-levels.ts'
 import { type FencingOver, FencingOverShape, type FencingWanted, FencingWantedShape } from '../../cluster/fencer.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  CibWordShape,
   type Cluster,
-  type Ended,
-  EndedShape,
-  type Run,
-  RunShape,
+  type ControllerMessage,
+  ControllerMessageShape,
+  type RunAgent,
+  RunAgentShape,
 } from '../../cluster/messages.ts'
 import { trial } from '../../cluster/models/cibs.ts'
 import {
-  type Amend,
-  AmendShape,
+  type AmendNodes,
+  AmendNodesShape,
   type Deferred,
   DeferredShape,
   type Listing,
   ListingShape,
-  type PeersAre,
-  PeersAreShape,
+  type PeersChanged,
+  PeersChangedShape,
   type Relisted,
   RelistedShape,
   type ShareNodelist,
   ShareNodelistShape,
 } from '../../cluster/nodelist.ts'
-import type { Ending } from '../../cluster/outcomes.ts'
+import type { AgentResult } from '../../cluster/outcomes.ts'
 import { $hashes } from '../../hashes.ts'
 import { statusDone } from '../../policy/ocf.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
@@ -80,7 +80,7 @@ const { int, min, valueAt } = partialOps(file)
  */
 export type Carried =
   | Rec & { readonly kind: 'Highest'; readonly seq: number }
-  | Rec & { readonly kind: 'Word'; readonly word: CibWord }
+  | Rec & { readonly kind: 'Word'; /** msg */ readonly word: ControllerMessage }
 
 export type View = Rec & { readonly kind: 'View'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
@@ -101,7 +101,7 @@ export const CarriedShape: EnumShape = {
   name: 'Carried',
   cases: [
     { name: 'Highest', fields: [{ name: 'seq', shape: { kind: 'int' } }] },
-    { name: 'Word', fields: [{ name: 'word', shape: CibWordShape }] },
+    { name: 'Word', fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }] },
   ],
 }
 
@@ -156,8 +156,8 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
 const Relisted$ = maker<Relisted>('kind', 'listing', 'succeeded')
 
@@ -222,7 +222,7 @@ function reactOfSurroundings(name: string): Reaction<SurroundingsWork> {
     .with('View', () => (x, { body }) => onView(x, body as View))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('FencingWanted', () => (x, { body }) => onFencingWanted(x, body as FencingWanted))
     .with('fences', () => x => onFences(x))
     .with('Edited', () => (x, { body }) => onEdited(x, body as Edited))
@@ -266,8 +266,12 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-function onRun(x: SurroundingsWork, { job }: Run): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code: job.expected, at: 0, reason: '' }) }))
+function onRunAgent(x: SurroundingsWork, { job }: RunAgent): void {
+  x.emit(AgentExited$({
+    kind: 'Ended',
+    job,
+    ending: AgentResult$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
+  }))
 }
 
 function onFencingWanted(x: SurroundingsWork, { node }: FencingWanted): void {
@@ -331,8 +335,8 @@ const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
 
 /** Simulates the ring, the agents and the fencer. Agents answer at once, and fencing takes time. */
 export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
-  hears: View | Announce | Deliver | Run | FencingWanted | Edited,
-  emits: Multicast | Announced | Regular | QuorumChanged | SyncDone | Ended | FencingOver | Relisted,
+  hears: View | Announce | Deliver | RunAgent | FencingWanted | Edited,
+  emits: Multicast | Announced | Regular | QuorumChanged | SyncDone | AgentExited | FencingOver | Relisted,
   messages: never,
 }> = {
   kind: 'machine',
@@ -344,7 +348,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   state: rulesOfSurroundings.state,
   timers: [{ kind: 'record', name: 'fences', tag: true, fields: [] }],
   receives: [],
-  hears: [ViewShape, AnnounceShape, DeliverShape, RunShape, FencingWantedShape, EditedShape],
+  hears: [ViewShape, AnnounceShape, DeliverShape, RunAgentShape, FencingWantedShape, EditedShape],
   sends: [],
   emits: [
     MulticastShape,
@@ -352,7 +356,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
     RegularShape,
     QuorumChangedShape,
     SyncDoneShape,
-    EndedShape,
+    AgentExitedShape,
     FencingOverShape,
     RelistedShape,
   ],
@@ -417,7 +421,7 @@ function reactOfNodelistLaws(name: string): Reaction<NodelistLawsWork> {
     .with('Relisted', () => (x, { body, at }) => onRelisted(x, body as Relisted, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('ShareNodelist', () => (x, { at }) => onShareNodelist(x, at))
-    .with('Amend', () => (x, { body, at }) => onAmend(x, body as Amend, at))
+    .with('Amend', () => (x, { body, at }) => onAmendNodes(x, body as AmendNodes, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -461,7 +465,7 @@ function onShareNodelist(x: NodelistLawsWork, node: NodeId): void {
   state.prompted = x.wrote(13, without(state.prompted, setOf<NodeId>([node])))
 }
 
-function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): void {
+function onAmendNodes(x: NodelistLawsWork, { added, removed }: AmendNodes, node: NodeId): void {
   const { state } = x
   x.assert(
     14,
@@ -561,7 +565,7 @@ export const NodelistLaws: Machine<NodelistLawsConfig, NodelistLawsState> = {
     FencingOverShape,
     RelistedShape,
     ShareNodelistShape,
-    AmendShape,
+    AmendNodesShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
   sends: [],
@@ -603,8 +607,8 @@ function reactOfSilence(name: string): Reaction<SilenceWork> {
   return match<string, Reaction<SilenceWork>>(name)
     .with('start', () => () => {})
     .with('ShareNodelist', () => (x, { at }) => onShareNodelistOfSilence(x, at))
-    .with('Amend', () => (x, { at }) => onAmendOfSilence(x, at))
-    .with('PeersAre', () => (x, { at }) => onPeersAre(x, at))
+    .with('Amend', () => (x, { at }) => onAmendNodesOfSilence(x, at))
+    .with('PeersAre', () => (x, { at }) => onPeersChanged(x, at))
     .with('Deferred', () => (x, { at }) => onDeferred(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -613,11 +617,11 @@ function onShareNodelistOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(0, 'sharesNothing', false)
 }
 
-function onAmendOfSilence(x: SilenceWork, node: NodeId): void {
+function onAmendNodesOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(1, 'amendsNothing', false)
 }
 
-function onPeersAre(x: SilenceWork, node: NodeId): void {
+function onPeersChanged(x: SilenceWork, node: NodeId): void {
   x.assert(2, 'keepsPeers', false)
 }
 
@@ -656,7 +660,7 @@ export const Silence: Machine<SilenceConfig, SilenceState> = {
   state: rulesOfSilence.state,
   timers: [],
   receives: [],
-  hears: [ShareNodelistShape, AmendShape, PeersAreShape, DeferredShape],
+  hears: [ShareNodelistShape, AmendNodesShape, PeersChangedShape, DeferredShape],
   sends: [],
   emits: [],
   sites: sitesOfSilence,

@@ -20,22 +20,22 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } f
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import type { CleanupRequest } from '../../cluster/cleanup.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type Announce,
   AnnounceShape,
-  type Ask,
-  AskShape,
   type Cluster,
-  type Ended,
-  EndedShape,
-  type Order,
-  type Run,
-  RunShape,
-  type Settles,
-  SettlesShape,
+  type ClusterRequest,
+  type RunAgent,
+  RunAgentShape,
+  type SettlingRequested,
+  SettlingRequestedShape,
+  type SubmitRequest,
+  SubmitRequestShape,
 } from '../../cluster/messages.ts'
 import { set, trial, value } from '../../cluster/models/cibs.ts'
-import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
-import { type Notice, NoticeShape } from '../../cluster/recovery.ts'
+import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type RecoveryHint, RecoveryHintShape } from '../../cluster/recovery.ts'
 import { $hashes } from '../../hashes.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
 import {
@@ -79,13 +79,13 @@ export const StepBackShape: RecordShape = { kind: 'record', name: 'StepBack', ta
 
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const works$ = maker<Works>('kind', 'job')
-const Settles$ = maker<Settles>('kind', 'job')
+const SettlingRequested$ = maker<SettlingRequested>('kind', 'job')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
-const CleanUp$ = maker<Order>('kind', 'cleanup')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const SetStandby$ = maker<Order>('kind', 'node', 'on')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const SetStandby$ = maker<ClusterRequest>('kind', 'node', 'on')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
 export const threshold: number = 3
 
@@ -113,7 +113,7 @@ export interface GroupAgentsConfig {
 
 export interface GroupAgentsState {
   readonly active: SortedSet<string>
-  readonly told: SortedMap<string, Notice>
+  readonly told: SortedMap<string, RecoveryHint>
   /** Resources whose last hint announced a local start that has not been attempted yet. */
   readonly expecting: SortedSet<string>
   readonly broken: boolean
@@ -132,7 +132,7 @@ const works = (job: Job): Works => works$({ kind: 'works', job })
 function freshOfGroupAgents(): GroupAgentsState {
   return {
     active: emptySet<string>(),
-    told: emptyMap<string, Notice>(),
+    told: emptyMap<string, RecoveryHint>(),
     expecting: emptySet<string>(),
     broken: false,
     deaths: 0,
@@ -156,7 +156,7 @@ function copyOfGroupAgents(state: GroupAgentsState): Open<GroupAgentsState> {
 function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
   return match<string, Reaction<GroupAgentsWork>>(name)
     .with('start', () => () => {})
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('works', () => (x, { body }) => onWorks(x, body as Works))
     .with('BaseDies', () => x => onBaseDies(x))
     .with('BaseBreaks', () => x => onBaseBreaks(x))
@@ -165,7 +165,7 @@ function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
+function onRunAgent(x: GroupAgentsWork, { job, notice }: RunAgent): void {
   const { state } = x
   if (x.asked(0, job.task === taskStart)) {
     state.expecting = x.wrote(1, without(state.expecting, setOf<string>([job.name])))
@@ -201,7 +201,7 @@ function onWorks(x: GroupAgentsWork, { job }: Works): void {
     )
   }
   if (x.asked(7, job.task === taskStop && has(config.settling, job.name))) {
-    x.emit(Settles$({ kind: 'Settles', job }))
+    x.emit(SettlingRequested$({ kind: 'Settles', job }))
   }
   end(x, job, fails ? exitError : exitOk)
 }
@@ -219,7 +219,7 @@ function onBaseBreaks(x: GroupAgentsWork): void {
 }
 
 function onForgive(x: GroupAgentsWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 1,
     order: CleanUp$({
@@ -238,11 +238,11 @@ function onForgive(x: GroupAgentsWork): void {
 
 function onStepBack(x: GroupAgentsWork): void {
   const { self } = x
-  x.emit(Ask$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
+  x.emit(SubmitRequest$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
 }
 
 function end(x: GroupAgentsWork, job: Job, code: number): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+  x.emit(AgentExited$({ kind: 'Ended', job, ending: AgentResult$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
@@ -273,7 +273,7 @@ const sitesOfGroupAgents: readonly Site[] = [
 const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
   state: [
     { name: 'active', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
-    { name: 'told', shape: { kind: 'map', key: { kind: 'text' }, of: NoticeShape }, durable: false },
+    { name: 'told', shape: { kind: 'map', key: { kind: 'text' }, of: RecoveryHintShape }, durable: false },
     { name: 'expecting', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'broken', shape: { kind: 'bool' }, durable: false },
     { name: 'deaths', shape: { kind: 'int' }, durable: false },
@@ -285,8 +285,8 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
 
 /** Agents that remember the hint of their last stop. */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
-  hears: Run | BaseDies | BaseBreaks | Forgive | StepBack,
-  emits: Ended | Settles | Ask,
+  hears: RunAgent | BaseDies | BaseBreaks | Forgive | StepBack,
+  emits: AgentExited | SettlingRequested | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -298,9 +298,9 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   state: rulesOfGroupAgents.state,
   timers: [{ kind: 'record', name: 'works', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
-  hears: [RunShape, BaseDiesShape, BaseBreaksShape, ForgiveShape, StepBackShape],
+  hears: [RunAgentShape, BaseDiesShape, BaseBreaksShape, ForgiveShape, StepBackShape],
   sends: [],
-  emits: [EndedShape, SettlesShape, AskShape],
+  emits: [AgentExitedShape, SettlingRequestedShape, SubmitRequestShape],
   sites: sitesOfGroupAgents,
   rules: rulesOfGroupAgents,
   configure: (self, given) => configure(settingsOfGroupAgents, self, given),
@@ -341,18 +341,18 @@ function copyOfAnnouncements(state: AnnouncementsState): Open<AnnouncementsState
 function reactOfAnnouncements(name: string): Reaction<AnnouncementsWork> {
   return match<string, Reaction<AnnouncementsWork>>(name)
     .with('start', () => () => {})
-    .with('Settles', () => (x, { at }) => onSettles(x, at))
-    .with('Run', () => (x, { body, at }) => onRunOfAnnouncements(x, body as Run, at))
+    .with('Settles', () => (x, { at }) => onSettlingRequested(x, at))
+    .with('Run', () => (x, { body, at }) => onRunAgentOfAnnouncements(x, body as RunAgent, at))
     .with('Announce', () => (x, { body, at }) => onAnnounce(x, body as Announce, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onSettles(x: AnnouncementsWork, node: NodeId): void {
+function onSettlingRequested(x: AnnouncementsWork, node: NodeId): void {
   const { state } = x
   state.owed = x.wrote(0, union(state.owed, setOf<NodeId>([node])))
 }
 
-function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: NodeId): void {
+function onRunAgentOfAnnouncements(x: AnnouncementsWork, { job, notice }: RunAgent, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withinThreshold', notice !== null ? (notice.left ?? 0) >= 0 && (notice.left ?? 0) <= threshold : true)
   x.assert(2, 'onStopsOnly', notice !== null === among<string>(job.task, taskStop, taskSettle))
@@ -401,7 +401,7 @@ export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
   state: rulesOfAnnouncements.state,
   timers: [],
   receives: [],
-  hears: [SettlesShape, RunShape, AnnounceShape],
+  hears: [SettlingRequestedShape, RunAgentShape, AnnounceShape],
   sends: [],
   emits: [],
   sites: sitesOfAnnouncements,

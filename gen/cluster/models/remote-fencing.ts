@@ -17,7 +17,12 @@ import {
 } from '../../../src/core/reduce.ts'
 import type { SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Shoot, ShootShape, type Shot, ShotShape } from '../../cluster/fencer.ts'
+import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
+} from '../../cluster/fencer.ts'
 import { $hashes } from '../../hashes.ts'
 
 /** The fencing of a satellite that comes back too late. */
@@ -59,19 +64,19 @@ function copy(state: DeviceSuccessState): Open<DeviceSuccessState> {
 function react(name: string): Reaction<DeviceSuccessWork> {
   return match<string, Reaction<DeviceSuccessWork>>(name)
     .with('start', () => () => {})
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
-    .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
+    .with('Shot', () => (x, { body, at }) => onFenceAgentResult(x, body as FenceAgentResult, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onShoot(x: DeviceSuccessWork, { device, action }: Shoot, node: NodeId): void {
+function onCallFenceAgent(x: DeviceSuccessWork, { device, action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'switch' && action === 'reboot')) {
     state.calls = x.wrote(1, int(state.calls + 1, '16:61'))
   }
 }
 
-function onShot(x: DeviceSuccessWork, { done: done2 }: Shot, node: NodeId): void {
+function onFenceAgentResult(x: DeviceSuccessWork, { done: done2 }: FenceAgentResult, node: NodeId): void {
   const { state } = x
   state.reported = x.wrote(2, state.reported || done2)
 }
@@ -108,7 +113,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [ShootShape, ShotShape],
+  hears: [CallFenceAgentShape, FenceAgentResultShape],
   sends: [],
   emits: [],
   sites,

@@ -18,14 +18,14 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Released, ReleasedShape } from '../../cluster/controller.ts'
-import { type Shoot, ShootShape } from '../../cluster/fencer.ts'
-import { type Cluster, type Run, RunShape } from '../../cluster/messages.ts'
+import { type ReadyToExit, ReadyToExitShape } from '../../cluster/controller.ts'
+import { type CallFenceAgent, CallFenceAgentShape } from '../../cluster/fencer.ts'
+import { type Cluster, type RunAgent, RunAgentShape } from '../../cluster/messages.ts'
 import {
   type Booted,
   BootedShape,
-  type Dark,
-  DarkShape,
+  type DaemonExited,
+  DaemonExitedShape,
   type Gone,
   GoneShape,
   type Here,
@@ -38,7 +38,7 @@ import {
   WelcomeShape,
 } from '../../cluster/models/abstract-ring.ts'
 import { set, trial, value } from '../../cluster/models/cibs.ts'
-import { type Twice, TwiceShape } from '../../cluster/models/world.ts'
+import { type OperationsOverlap, OperationsOverlapShape } from '../../cluster/models/world.ts'
 import {
   type Activated,
   ActivatedShape,
@@ -61,7 +61,7 @@ import {
   DetachedShape,
   type Linked,
   LinkedShape,
-  type Place,
+  type SequenceNumber,
   type Unlinked,
   UnlinkedShape,
 } from '../../satellite/satellite.ts'
@@ -126,7 +126,7 @@ export const ReconnectShape: RecordShape = { kind: 'record', name: 'Reconnect', 
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Knock$ = maker<Knock>('kind', 'ring')
 const Closed$ = maker<Closed>('kind')
@@ -138,10 +138,10 @@ const Booted$ = maker<Booted>('kind', 'boots')
 const Listening$ = maker<Listening>('kind')
 const Replaced$ = maker<Replaced>('kind')
 const Opened$ = maker<Opened>('kind', 'ring')
-const Place$ = maker<Place>('ring', 'index', 'part')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index', 'part')
 const Attached$ = maker<Attached>('kind', 'parent', 'bond')
 const Detached$ = maker<Detached>('kind')
-const Dark$ = maker<Dark>('kind')
+const DaemonExited$ = maker<DaemonExited>('kind')
 
 export const outpost: NodeId = 1
 
@@ -186,7 +186,7 @@ export function besideSatellite(members: number): Cluster {
     discovery: '',
   })
   cluster = alter(cluster, {
-    cib: alter(cluster.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: ban })) }),
+    cib: alter(cluster.cib, { constraints: List.of<Constraint>(RscLocation$({ kind: 'Places', _1: ban })) }),
   })
   return cluster
 }
@@ -404,7 +404,7 @@ function reactOfOutpost(name: string): Reaction<OutpostWork> {
     .with('Reconnect', () => x => onReconnect(x))
     .with('KillDaemon', () => x => onKillDaemon(x))
     .with('Kill', () => x => onKill(x))
-    .with('Released', () => x => onReleased(x))
+    .with('Released', () => x => onReadyToExit(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -439,7 +439,7 @@ function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   }
   state.parent = x.wrote(8, peer)
   x.send(Opened$({ kind: 'Opened', ring }), peer)
-  x.emit(Attached$({ kind: 'Attached', parent: peer, bond: Place$({ ring, index: 0, part: null }) }))
+  x.emit(Attached$({ kind: 'Attached', parent: peer, bond: SequenceNumber$({ ring, index: 0, part: null }) }))
 }
 
 function onClosed(x: OutpostWork, peer: NodeId): void {
@@ -475,7 +475,7 @@ function onKill(x: OutpostWork): void {
   end(x)
 }
 
-function onReleased(x: OutpostWork): void {
+function onReadyToExit(x: OutpostWork): void {
   end(x)
 }
 
@@ -496,7 +496,7 @@ function snap(x: OutpostWork): void {
 function end(x: OutpostWork): void {
   const { state } = x
   if (!x.asked(3, state.welcomed)) return // the input is for an earlier incarnation
-  x.emit(Dark$({ kind: 'Dark' }))
+  x.emit(DaemonExited$({ kind: 'Dark' }))
 }
 
 const settingsOfOutpost: Settings<OutpostConfig> = {
@@ -539,8 +539,8 @@ const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
 }
 
 export const Outpost: Machine<OutpostConfig, OutpostState, {
-  hears: Gone | Snap | Isolate | Reconnect | Kill | Released,
-  emits: Detached | Dark | Booted | Attached,
+  hears: Gone | Snap | Isolate | Reconnect | Kill | ReadyToExit,
+  emits: Detached | DaemonExited | Booted | Attached,
   messages: Welcome | Knock | Closed | KillDaemon | Listening | Here | Replaced | Opened,
 }> = {
   kind: 'machine',
@@ -552,9 +552,9 @@ export const Outpost: Machine<OutpostConfig, OutpostState, {
   state: rulesOfOutpost.state,
   timers: [],
   receives: [WelcomeShape, KnockShape, ClosedShape, KillDaemonShape],
-  hears: [GoneShape, SnapShape, IsolateShape, ReconnectShape, KillShape, ReleasedShape],
+  hears: [GoneShape, SnapShape, IsolateShape, ReconnectShape, KillShape, ReadyToExitShape],
   sends: [ListeningShape, HereShape, ReplacedShape, OpenedShape],
-  emits: [DetachedShape, DarkShape, BootedShape, AttachedShape],
+  emits: [DetachedShape, DaemonExitedShape, BootedShape, AttachedShape],
   sites: sitesOfOutpost,
   rules: rulesOfOutpost,
   configure: (self, given) => configure(settingsOfOutpost, self, given),
@@ -603,16 +603,16 @@ function copyOfOnSatellite(state: OnSatelliteState): Open<OnSatelliteState> {
 function reactOfOnSatellite(name: string): Reaction<OnSatelliteWork> {
   return match<string, Reaction<OnSatelliteWork>>(name)
     .with('start', () => () => {})
-    .with('Run', () => (x, { body, at }) => onRun(x, body as Run, at))
+    .with('Run', () => (x, { body, at }) => onRunAgent(x, body as RunAgent, at))
     .with('Activated', () => (x, { at }) => onActivated(x, at))
     .with('Deactivated', () => (x, { at }) => onDeactivated(x, at))
     .with('PoweredOff', () => (x, { body, at }) => onPoweredOff(x, body as PoweredOff, at))
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
-    .with('Twice', () => (x, { at }) => onTwice(x, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
+    .with('Twice', () => (x, { at }) => onOperationsOverlap(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
+function onRunAgent(x: OnSatelliteWork, { job }: RunAgent, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === outpost)) return x.refuse(0) // it is a member
   x.assert(1, 'startedOnce', job.task !== taskStart || !state.running)
@@ -642,14 +642,14 @@ function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId)
   }
 }
 
-function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): void {
+function onCallFenceAgent(x: OnSatelliteWork, { node: target }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(11, target === outpost)) {
     state.shot = x.wrote(12, true)
   }
 }
 
-function onTwice(x: OnSatelliteWork, node: NodeId): void {
+function onOperationsOverlap(x: OnSatelliteWork, node: NodeId): void {
   x.assert(13, 'oneAtATime', false)
 }
 
@@ -701,7 +701,14 @@ export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
   state: rulesOfOnSatellite.state,
   timers: [],
   receives: [],
-  hears: [RunShape, ActivatedShape, DeactivatedShape, PoweredOffShape, ShootShape, TwiceShape],
+  hears: [
+    RunAgentShape,
+    ActivatedShape,
+    DeactivatedShape,
+    PoweredOffShape,
+    CallFenceAgentShape,
+    OperationsOverlapShape,
+  ],
   sends: [],
   emits: [],
   sites: sitesOfOnSatellite,

@@ -17,7 +17,13 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../../cluster/messages.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type ControllerMessage,
+} from '../../cluster/messages.ts'
 import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
@@ -26,7 +32,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 
 const file = 'spec/cluster/models/ring-refinement.mu'
 
-export type Utter = Rec & { readonly kind: 'Utter' }
+export type SendOneMessage = Rec & { readonly kind: 'Utter' }
 
 /**
  * A ring as the controller sees it: its members, its quorum, and the senders of the messages delivered on it, in order.
@@ -44,7 +50,13 @@ export type Observed = Rec & {
   readonly repeated: boolean
 }
 
-export const UtterShape: RecordShape = { kind: 'record', name: 'Utter', tag: true, fields: [] }
+export const SendOneMessageShape: RecordShape = {
+  kind: 'record',
+  name: 'Utter',
+  source: 'SendOneMessage',
+  tag: true,
+  fields: [],
+}
 
 export const SeenShape: RecordShape = {
   kind: 'record',
@@ -71,7 +83,7 @@ export const ObservedShape: RecordShape = {
 
 const Ring$ = maker<Ring>('rep', 'seq')
 const Seen$ = maker<Seen>('members', 'quorate', 'heard')
-const GoesOn$ = maker<CibWord>('kind', 'ring')
+const ResumeWithoutSatellites$ = maker<ControllerMessage>('kind', 'ring')
 const Announce$ = maker<Announce>('kind', 'word')
 const Observed$ = maker<Observed>('latest', 'syncing', 'carried', 'repeated')
 
@@ -128,7 +140,7 @@ function copy(state: OnlookerState): Open<OnlookerState> {
 function react(name: string): Reaction<OnlookerWork> {
   return match<string, Reaction<OnlookerWork>>(name)
     .with('start', () => () => {})
-    .with('Utter', () => x => onUtter(x))
+    .with('Utter', () => x => onSendOneMessage(x))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
@@ -136,12 +148,12 @@ function react(name: string): Reaction<OnlookerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onUtter(x: OnlookerWork): void {
+function onSendOneMessage(x: OnlookerWork): void {
   const { state } = x
   // each node sends one message, on a synchronised ring of both
   if (!x.asked(3, !state.uttered && !state.syncing && size(state.synced.members) === 2)) return x.refuse(3)
   state.uttered = x.wrote(4, true)
-  x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.ring }) }))
+  x.emit(Announce$({ kind: 'Announce', word: ResumeWithoutSatellites$({ kind: 'GoesOn', ring: state.ring }) }))
 }
 
 function onRegular(x: OnlookerWork, { members }: Regular): void {
@@ -158,7 +170,7 @@ function onQuorumChanged(x: OnlookerWork, { quorate }: QuorumChanged): void {
 
 function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
-  if (x.asked(8, same(msg, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
+  if (x.asked(8, same(msg, ResumeWithoutSatellites$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
     see(x, alter(state.latest, { heard: append(state.latest.heard, from2) }))
   } else {
     state.carried = x.wrote(9, true)
@@ -223,7 +235,7 @@ const rules: Rules<OnlookerConfig, OnlookerState> = {
 
 /** Stands in for the controller, above the abstract or the real ring. */
 export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
-  hears: Utter | Regular | QuorumChanged | Announced | SyncDone,
+  hears: SendOneMessage | Regular | QuorumChanged | Announced | SyncDone,
   emits: Announce,
   messages: never,
 }> = {
@@ -236,7 +248,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [UtterShape, RegularShape, QuorumChangedShape, AnnouncedShape, SyncDoneShape],
+  hears: [SendOneMessageShape, RegularShape, QuorumChangedShape, AnnouncedShape, SyncDoneShape],
   sends: [],
   emits: [AnnounceShape],
   sites,
@@ -246,3 +258,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Utter = SendOneMessage
+export const UtterShape = SendOneMessageShape

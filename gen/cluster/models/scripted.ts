@@ -23,8 +23,8 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type Order,
-  OrderShape,
+  type ClusterRequest,
+  ClusterRequestShape,
 } from '../../cluster/messages.ts'
 import { type Carry, CarryShape } from '../../cluster/models/abstract-ring.ts'
 import { answersStopped, ticketOrder } from '../../cluster/ticket-requests.ts'
@@ -45,7 +45,7 @@ export type TicketWritten = Rec & {
 
 export type TicketOrdered = Rec & {
   readonly kind: 'TicketOrdered'
-  readonly order: Order
+  readonly order: ClusterRequest
   readonly stopped: boolean | null
 }
 
@@ -64,7 +64,10 @@ export const TicketOrderedShape: RecordShape = {
   kind: 'record',
   name: 'TicketOrdered',
   tag: true,
-  fields: [{ name: 'order', shape: OrderShape }, { name: 'stopped', shape: { kind: 'option', of: { kind: 'bool' } } }],
+  fields: [
+    { name: 'order', shape: ClusterRequestShape },
+    { name: 'stopped', shape: { kind: 'option', of: { kind: 'bool' } } },
+  ],
 }
 
 const Ring$ = maker<Ring>('rep', 'seq')

@@ -25,21 +25,21 @@ import {
   UpdateAttributeShape,
 } from '../../cluster/attributes.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
   type ParametersCompared,
   ParametersComparedShape,
   type Reconfigured,
   ReconfiguredShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
 } from '../../cluster/messages.ts'
 import { promotable, set, sized, value } from '../../cluster/models/cibs.ts'
 import { labelIn } from '../../cluster/models/world.ts'
-import { type Ending, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
+import { type AgentResult, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
 import { $hashes } from '../../hashes.ts'
 import type { Constraint, Location, Operation, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
 import {
@@ -64,12 +64,12 @@ const file = 'spec/cluster/models/settling.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
-const Ordered$ = maker<Constraint>('kind', '_1')
+const RscOrder$ = maker<Constraint>('kind', '_1')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
-const Needs$ = maker<Constraint>('kind', '_1')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const exits$ = maker<Named>('kind')
 const AttributeValue$ = maker<AttributeValue>('exact', 'parsed', 'promotion', 'health')
 const Assign$ = maker<Assignment>('kind', 'value')
@@ -77,8 +77,8 @@ const Unset$ = maker<Assignment>('kind')
 const AttributeUpdate$ = maker<AttributeUpdate>('node', 'name', 'assignment', 'private', 'dampen')
 const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
 export function startOrder(first2: number, next: number): Order {
   return Order$({
@@ -113,9 +113,9 @@ export function behindUnrunnableInstance(): Cluster {
         alter(web, { name: 'shop' }),
       ),
       constraints: List.of<Constraint>(
-        Ordered$({ kind: 'Ordered', _1: startOrder(1, 3) }),
-        Ordered$({ kind: 'Ordered', _1: startOrder(3, 0) }),
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 5, role: unknown_, loss: 'stop' }) }),
+        RscOrder$({ kind: 'Ordered', _1: startOrder(1, 3) }),
+        RscOrder$({ kind: 'Ordered', _1: startOrder(3, 0) }),
+        RscTicket$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 5, role: unknown_, loss: 'stop' }) }),
       ),
     }),
   })
@@ -155,7 +155,7 @@ export function needingAttribute(given2: Cluster): Cluster {
     discovery: 'always',
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: location })) }),
+    cib: alter(given3.cib, { constraints: List.of<Constraint>(RscLocation$({ kind: 'Places', _1: location })) }),
   })
   return given3
 }
@@ -252,7 +252,7 @@ function react(name: string): Reaction<PromptAgentsWork> {
   return match<string, Reaction<PromptAgentsWork>>(name)
     .with('start', () => () => {})
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('AttributeUpdated', () => x => onAttributeUpdated(x))
     .with('exits', () => x => onExits(x))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
@@ -264,7 +264,7 @@ function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
   state.configured = x.wrote(0, labelIn(cluster))
 }
 
-function onRun(x: PromptAgentsWork, { job }: Run): void {
+function onRunAgent(x: PromptAgentsWork, { job }: RunAgent): void {
   const { config, self, state } = x
   if (x.asked(1, job.task === taskStart)) {
     state.active = x.wrote(2, union(state.active, setOf<string>([job.name])))
@@ -329,7 +329,7 @@ function end(x: PromptAgentsWork, job: Job): void {
   const code: number = fails
     ? exitError
     : job.task === taskMonitor && !has(state.active, job.name) ? exitNotRunning : exitOk
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+  x.emit(AgentExited$({ kind: 'Ended', job, ending: AgentResult$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<PromptAgentsConfig> = {
@@ -385,8 +385,8 @@ const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
  * Only the first `failedPromotions` promotions on the `faulty` nodes fail.
  */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
-  hears: Reconfigured | Run | AttributeUpdated | CompareParameters,
-  emits: Ended | UpdateAttribute | ParametersCompared,
+  hears: Reconfigured | RunAgent | AttributeUpdated | CompareParameters,
+  emits: AgentExited | UpdateAttribute | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
@@ -398,9 +398,9 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   state: rules.state,
   timers: [{ kind: 'record', name: 'exits', tag: true, fields: [] }],
   receives: [],
-  hears: [ReconfiguredShape, RunShape, AttributeUpdatedShape, CompareParametersShape],
+  hears: [ReconfiguredShape, RunAgentShape, AttributeUpdatedShape, CompareParametersShape],
   sends: [],
-  emits: [EndedShape, UpdateAttributeShape, ParametersComparedShape],
+  emits: [AgentExitedShape, UpdateAttributeShape, ParametersComparedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

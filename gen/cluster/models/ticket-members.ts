@@ -17,7 +17,13 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Ask, AskShape, type Obey, ObeyShape, type Order } from '../../cluster/messages.ts'
+import {
+  type ApplyRequest,
+  ApplyRequestShape,
+  type ClusterRequest,
+  type SubmitRequest,
+  SubmitRequestShape,
+} from '../../cluster/messages.ts'
 import { $hashes } from '../../hashes.ts'
 
 /** What a site knows of its ticket member, and tickets that an operator handles without one. */
@@ -37,9 +43,9 @@ export const TakeTicketShape: RecordShape = { kind: 'record', name: 'TakeTicket'
 
 export const ActivateTicketShape: RecordShape = { kind: 'record', name: 'ActivateTicket', tag: true, fields: [] }
 
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const SetTicketStandby$ = maker<ClusterRequest>('kind', 'ticket', 'on')
 
 export interface TicketOperatorConfig {}
 
@@ -76,12 +82,12 @@ function react(name: string): Reaction<TicketOperatorWork> {
     .with('GiveTicket', () => x => onGiveTicket(x))
     .with('TakeTicket', () => x => onTakeTicket(x))
     .with('ActivateTicket', () => x => onActivateTicket(x))
-    .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
+    .with('Obey', () => (x, { body }) => onApplyRequest(x, body as ApplyRequest))
     .otherwise(() => ignoring('not handled here'))
 }
 
 function onGiveTicket(x: TicketOperatorWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 1,
     order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: true, standby: false }),
@@ -89,7 +95,7 @@ function onGiveTicket(x: TicketOperatorWork): void {
 }
 
 function onTakeTicket(x: TicketOperatorWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 2,
     order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: false, standby: false }),
@@ -97,14 +103,14 @@ function onTakeTicket(x: TicketOperatorWork): void {
 }
 
 function onActivateTicket(x: TicketOperatorWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 3,
     order: SetTicketStandby$({ kind: 'SetTicketStandby', ticket: 'shop', on: false }),
   }))
 }
 
-function onObey(x: TicketOperatorWork, { order, from: from2 }: Obey): void {
+function onApplyRequest(x: TicketOperatorWork, { order, from: from2 }: ApplyRequest): void {
   const { state } = x
   matched: {
     if (order.kind === 'SetTicket') {
@@ -141,8 +147,8 @@ const rules: Rules<TicketOperatorConfig, TicketOperatorState> = {
 }
 
 export const TicketOperator: Machine<TicketOperatorConfig, TicketOperatorState, {
-  hears: GiveTicket | TakeTicket | ActivateTicket | Obey,
-  emits: Ask,
+  hears: GiveTicket | TakeTicket | ActivateTicket | ApplyRequest,
+  emits: SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -154,9 +160,9 @@ export const TicketOperator: Machine<TicketOperatorConfig, TicketOperatorState, 
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [GiveTicketShape, TakeTicketShape, ActivateTicketShape, ObeyShape],
+  hears: [GiveTicketShape, TakeTicketShape, ActivateTicketShape, ApplyRequestShape],
   sends: [],
-  emits: [AskShape],
+  emits: [SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -23,20 +23,20 @@ import type { CleanupRequest } from '../../cluster/cleanup.ts'
 import {
   type Announce,
   AnnounceShape,
-  type Ask,
-  AskShape,
   type Clock,
   type ClockRead,
   ClockReadShape,
   ClockShape,
   type Cluster,
-  type Order,
+  type ClusterRequest,
   type Planned,
   PlannedShape,
   type ReadClock,
   ReadClockShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
+  type SubmitRequest,
+  SubmitRequestShape,
 } from '../../cluster/messages.ts'
 import { set, sized, value, withOption } from '../../cluster/models/cibs.ts'
 import { failed } from '../../cluster/outcomes.ts'
@@ -79,15 +79,15 @@ const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
 const Dated$ = maker<Rule>('kind', 'expression', 'holds')
 const All$ = maker<Rule>('kind', 'parts')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const Calendar$ = maker<Calendar>('dates', 'parameters', 'time')
 const DateRules$ = maker<Constraint>('kind', '_1')
 const Clock$ = maker<Clock>('kind', 'now')
 const LocalTime$ = maker<LocalTime>('utc', 'offset')
 const ClockRead$ = maker<ClockRead>('kind', 'reading')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
-const CleanUp$ = maker<Order>('kind', 'cleanup')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 
 export const lifetime: DateExpression = Period$({
   kind: 'Period',
@@ -121,8 +121,8 @@ export function bannedForAWhile(given2: Cluster): Cluster {
   given3 = alter(given3, {
     cib: alter(given3.cib, {
       constraints: List.of<Constraint>(
-        Places$({ kind: 'Places', _1: preference }),
-        Places$({ kind: 'Places', _1: alter(preference, { name: 'ban', rule: during, score: -1000000 }) }),
+        RscLocation$({ kind: 'Places', _1: preference }),
+        RscLocation$({ kind: 'Places', _1: alter(preference, { name: 'ban', rule: during, score: -1000000 }) }),
         DateRules$({
           kind: 'DateRules',
           _1: Calendar$({
@@ -225,7 +225,7 @@ function onReadClock(x: WallClockWork): void {
 }
 
 function onRefreshFirst(x: WallClockWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: -1,
     order: CleanUp$({
@@ -270,7 +270,7 @@ const rulesOfWallClock: Rules<WallClockConfig, WallClockState> = {
 
 export const WallClock: Machine<WallClockConfig, WallClockState, {
   hears: Elapse | StepClock | Tick | ReadClock | RefreshFirst,
-  emits: Clock | ClockRead | Ask,
+  emits: Clock | ClockRead | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -284,7 +284,7 @@ export const WallClock: Machine<WallClockConfig, WallClockState, {
   receives: [],
   hears: [ElapseShape, StepClockShape, TickShape, ReadClockShape, RefreshFirstShape],
   sends: [],
-  emits: [ClockShape, ClockReadShape, AskShape],
+  emits: [ClockShape, ClockReadShape, SubmitRequestShape],
   sites: sitesOfWallClock,
   rules: rulesOfWallClock,
   configure: (self, given) => configure(settingsOfWallClock, self, given),
@@ -427,7 +427,7 @@ function reactOfRepeatedFailures(name: string): Reaction<RepeatedFailuresWork> {
     .with('start', () => () => {})
     .with('Clock', () => (x, { at }) => onClock(x, at))
     .with('Announce', () => (x, { body, at }) => onAnnounce(x, body as Announce, at))
-    .with('Run', () => (x, { at }) => onRun(x, at))
+    .with('Run', () => (x, { at }) => onRunAgent(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -447,7 +447,7 @@ function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: Node
   } else {}
 }
 
-function onRun(x: RepeatedFailuresWork, node: NodeId): void {
+function onRunAgent(x: RepeatedFailuresWork, node: NodeId): void {
   const { state } = x
   x.assert(5, 'awaitsFencing', node !== 1 || state.allowed > 0)
 }
@@ -487,7 +487,7 @@ export const RepeatedFailures: Machine<RepeatedFailuresConfig, RepeatedFailuresS
   state: rulesOfRepeatedFailures.state,
   timers: [],
   receives: [],
-  hears: [ClockShape, AnnounceShape, RunShape],
+  hears: [ClockShape, AnnounceShape, RunAgentShape],
   sends: [],
   emits: [],
   sites: sitesOfRepeatedFailures,

@@ -17,9 +17,15 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Cluster, type Ended, EndedShape, type Run, RunShape } from '../../cluster/messages.ts'
+import {
+  type AgentExited,
+  AgentExitedShape,
+  type Cluster,
+  type RunAgent,
+  RunAgentShape,
+} from '../../cluster/messages.ts'
 import { ticketed } from '../../cluster/models/cibs.ts'
-import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { $hashes } from '../../hashes.ts'
 import type { Cib, Constraint, Ticket } from '../../policy/cib.ts'
 import { exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
@@ -33,8 +39,8 @@ const { itemAt } = partialOps(file)
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Unowned$ = maker<Constraint>('kind', '_1')
 const takes$ = maker<Takes>('kind', 'job')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
 export function withReplica(given2: Cluster): Cluster {
   return withOpposite(given2, 'replica')
@@ -85,12 +91,12 @@ function copy(state: TwoAgentsState): Open<TwoAgentsState> {
 function react(name: string): Reaction<TwoAgentsWork> {
   return match<string, Reaction<TwoAgentsWork>>(name)
     .with('start', () => () => {})
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('takes', () => (x, { body }) => onTakes(x, body as Takes))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onRun(x: TwoAgentsWork, { job }: Run): void {
+function onRunAgent(x: TwoAgentsWork, { job }: RunAgent): void {
   const { state } = x
   if (x.asked(2, job.task === taskStart)) {
     state.services = x.wrote(3, union(state.services, setOf<string>([job.name])))
@@ -115,7 +121,7 @@ function finish(x: TwoAgentsWork, job: Job): void {
   const code: number = job.task !== taskMonitor || has(state.services, job.name)
     ? exitOk
     : fails ? exitError : exitNotRunning
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+  x.emit(AgentExited$({ kind: 'Ended', job, ending: AgentResult$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<TwoAgentsConfig> = {
@@ -146,7 +152,11 @@ const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
 }
 
 /** A resource counts as running from the call of its start to the end of its stop, and outlives the daemon. */
-export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, emits: Ended, messages: never }> = {
+export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, {
+  hears: RunAgent,
+  emits: AgentExited,
+  messages: never,
+}> = {
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
@@ -156,9 +166,9 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   state: rules.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
-  hears: [RunShape],
+  hears: [RunAgentShape],
   sends: [],
-  emits: [EndedShape],
+  emits: [AgentExitedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

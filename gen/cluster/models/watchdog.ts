@@ -42,12 +42,12 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  CibWordShape,
   type Cluster,
+  type ControllerMessage,
+  ControllerMessageShape,
   type Departing,
   DepartingShape,
-  type Report,
+  type MemberStatus,
   type Serving,
   ServingShape,
   type Synchronized,
@@ -82,9 +82,13 @@ const { div, int, max, min } = partialOps(file)
 
 export type NewView = Rec & { readonly kind: 'NewView'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-export type CastWord = Rec & { readonly kind: 'CastWord'; readonly payload: CibWord }
+export type MulticastMessage = Rec & { readonly kind: 'CastWord'; readonly payload: ControllerMessage }
 
-export type GotWord = Rec & { readonly kind: 'GotWord'; readonly payload: CibWord; readonly from: NodeId }
+export type DeliverMessage = Rec & {
+  readonly kind: 'GotWord'
+  readonly payload: ControllerMessage
+  readonly from: NodeId
+}
 
 /**
  * Faults. `Deafen`: a node misses all later membership changes, and receives only its own messages. `Stall`: the daemon of node 1
@@ -96,16 +100,16 @@ export type Stall = Rec & { readonly kind: 'Stall' }
 
 export type Proceed = Rec & { readonly kind: 'Proceed' }
 
-export type Perish = Rec & { readonly kind: 'Perish' }
+export type DaemonDies = Rec & { readonly kind: 'Perish' }
 
-export type Meddle = Rec & { readonly kind: 'Meddle' }
+export type ForeignFeed = Rec & { readonly kind: 'Meddle' }
 
 /** A stop has failed on node 1, and no device can fence it. */
-export type Condemn = Rec & { readonly kind: 'Condemn' }
+export type FenceSelf = Rec & { readonly kind: 'Condemn' }
 
 export type Depart = Rec & { readonly kind: 'Depart'; readonly vacant: boolean }
 
-export type Bitten = Rec & { readonly kind: 'Bitten' }
+export type WatchdogFired = Rec & { readonly kind: 'Bitten' }
 
 export const NewViewShape: RecordShape = {
   kind: 'record',
@@ -114,18 +118,20 @@ export const NewViewShape: RecordShape = {
   fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-export const CastWordShape: RecordShape = {
+export const MulticastMessageShape: RecordShape = {
   kind: 'record',
   name: 'CastWord',
+  source: 'MulticastMessage',
   tag: true,
-  fields: [{ name: 'payload', shape: CibWordShape }],
+  fields: [{ name: 'payload', shape: ControllerMessageShape }],
 }
 
-export const GotWordShape: RecordShape = {
+export const DeliverMessageShape: RecordShape = {
   kind: 'record',
   name: 'GotWord',
+  source: 'DeliverMessage',
   tag: true,
-  fields: [{ name: 'payload', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'payload', shape: ControllerMessageShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
 export const DeafenShape: RecordShape = { kind: 'record', name: 'Deafen', tag: true, fields: [] }
@@ -134,11 +140,29 @@ export const StallShape: RecordShape = { kind: 'record', name: 'Stall', tag: tru
 
 export const ProceedShape: RecordShape = { kind: 'record', name: 'Proceed', tag: true, fields: [] }
 
-export const PerishShape: RecordShape = { kind: 'record', name: 'Perish', tag: true, fields: [] }
+export const DaemonDiesShape: RecordShape = {
+  kind: 'record',
+  name: 'Perish',
+  source: 'DaemonDies',
+  tag: true,
+  fields: [],
+}
 
-export const MeddleShape: RecordShape = { kind: 'record', name: 'Meddle', tag: true, fields: [] }
+export const ForeignFeedShape: RecordShape = {
+  kind: 'record',
+  name: 'Meddle',
+  source: 'ForeignFeed',
+  tag: true,
+  fields: [],
+}
 
-export const CondemnShape: RecordShape = { kind: 'record', name: 'Condemn', tag: true, fields: [] }
+export const FenceSelfShape: RecordShape = {
+  kind: 'record',
+  name: 'Condemn',
+  source: 'FenceSelf',
+  tag: true,
+  fields: [],
+}
 
 export const DepartShape: RecordShape = {
   kind: 'record',
@@ -147,12 +171,18 @@ export const DepartShape: RecordShape = {
   fields: [{ name: 'vacant', shape: { kind: 'bool' } }],
 }
 
-export const BittenShape: RecordShape = { kind: 'record', name: 'Bitten', tag: true, fields: [] }
+export const WatchdogFiredShape: RecordShape = {
+  kind: 'record',
+  name: 'Bitten',
+  source: 'WatchdogFired',
+  tag: true,
+  fields: [],
+}
 
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
-const Ticks$ = maker<CibWord>('kind', 'now')
-const CastWord$ = maker<CastWord>('kind', 'payload')
-const AwaitsReset$ = maker<CibWord>('kind', 'ring', 'node', 'time')
+const ClockTick$ = maker<ControllerMessage>('kind', 'now')
+const MulticastMessage$ = maker<MulticastMessage>('kind', 'payload')
+const ResetWaitRequest$ = maker<ControllerMessage>('kind', 'ring', 'node', 'time')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const AwaitReset$ = maker<AwaitReset>('kind', 'node')
@@ -161,7 +191,7 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
-const Report$ = maker<Report>(
+const MemberStatus$ = maker<MemberStatus>(
   'quorate',
   'fresh',
   'departed',
@@ -174,12 +204,12 @@ const Report$ = maker<Report>(
   'absences',
   'seen',
 )
-const Brings$ = maker<CibWord>('kind', 'ring', 'report')
+const StateReport$ = maker<ControllerMessage>('kind', 'ring', 'report')
 const bite$ = maker<Named>('kind')
 const boot$ = maker<Named>('kind')
 const WatchdogArmed$ = maker<WatchdogArmed>('kind')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
-const Bitten$ = maker<Bitten>('kind')
+const WatchdogFired$ = maker<WatchdogFired>('kind')
 
 export function withTimeout(all: SortedSet<NodeId>, ms: number): Cluster {
   return Cluster$({
@@ -251,10 +281,10 @@ function reactOfWatchdogPeers(name: string): Reaction<WatchdogPeersWork> {
     .with('Deafen', () => x => onDeafen(x))
     .with('NewView', () => (x, { body }) => onNewView(x, body as NewView))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
-    .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
+    .with('GotWord', () => (x, { body }) => onDeliverMessage(x, body as DeliverMessage))
     .with('SelfFencing', () => (x, { body }) => onSelfFencing(x, body as SelfFencing))
     .with('Depart', () => (x, { body }) => onDepart(x, body as Depart))
-    .with('Condemn', () => x => onCondemn(x))
+    .with('Condemn', () => x => onFenceSelf(x))
     .with('ResetOver', () => (x, { body }) => onResetOver(x, body as ResetOver))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -270,14 +300,17 @@ function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
   if (!x.asked(6, !state.deaf)) return x.refuse(6) // it stays on its ring
   state.view = x.wrote(7, members)
   state.reported = x.wrote(8, emptySet<NodeId>())
-  x.emit(CastWord$({ kind: 'CastWord', payload: Ticks$({ kind: 'Ticks', now: int(state.seq + 1, '65:51') }) }))
+  x.emit(MulticastMessage$({
+    kind: 'CastWord',
+    payload: ClockTick$({ kind: 'Ticks', now: int(state.seq + 1, '65:51') }),
+  }))
 }
 
 function onAnnounce(x: WatchdogPeersWork, { word: msg }: Announce): void {
-  x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
+  x.emit(MulticastMessage$({ kind: 'CastWord', payload: msg }))
 }
 
-function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): void {
+function onDeliverMessage(x: WatchdogPeersWork, { payload, from: from2 }: DeliverMessage): void {
   const { config, self, state } = x
   if (!x.asked(9, !state.deaf || from2 === self)) return x.refuse(9) // the sender is not in this node's ring
   if (payload.kind === 'Ticks') {
@@ -287,7 +320,7 @@ function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): voi
     const { ring, node, time } = payload
     x.emit(Announced$({
       kind: 'Announced',
-      word: AwaitsReset$({
+      word: ResetWaitRequest$({
         kind: 'AwaitsReset',
         ring,
         node,
@@ -316,7 +349,7 @@ function onDepart(x: WatchdogPeersWork, { vacant }: Depart): void {
   x.emit(Departing$({ kind: 'Departing', vacant }))
 }
 
-function onCondemn(x: WatchdogPeersWork): void {
+function onFenceSelf(x: WatchdogPeersWork): void {
   x.emit(AwaitReset$({ kind: 'AwaitReset', node: 1 }))
 }
 
@@ -350,7 +383,7 @@ function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): 
     cluster: withTimeout(config.all, config.timeout),
     changed: emptySet<string>(),
   }))
-  const report = Report$({
+  const report = MemberStatus$({
     quorate: true,
     fresh: false,
     departed: false,
@@ -363,7 +396,7 @@ function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): 
     absences: emptyMap<NodeId, Absence>(),
     seen: dropKeys(state.seen, members),
   })
-  x.emit(CastWord$({ kind: 'CastWord', payload: Brings$({ kind: 'Brings', ring, report }) }))
+  x.emit(MulticastMessage$({ kind: 'CastWord', payload: StateReport$({ kind: 'Brings', ring, report }) }))
 }
 
 const settingsOfWatchdogPeers: Settings<WatchdogPeersConfig> = {
@@ -416,8 +449,8 @@ const rulesOfWatchdogPeers: Rules<WatchdogPeersConfig, WatchdogPeersState> = {
 
 /** Stands in for the ring, the controller and the fencer. */
 export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
-  hears: Deafen | NewView | Announce | GotWord | SelfFencing | Depart | Condemn | ResetOver,
-  emits: Regular | SyncDone | Synchronized | CastWord | Announced | Serving | AwaitReset | Departing,
+  hears: Deafen | NewView | Announce | DeliverMessage | SelfFencing | Depart | FenceSelf | ResetOver,
+  emits: Regular | SyncDone | Synchronized | MulticastMessage | Announced | Serving | AwaitReset | Departing,
   messages: never,
 }> = {
   kind: 'machine',
@@ -433,10 +466,10 @@ export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
     DeafenShape,
     NewViewShape,
     AnnounceShape,
-    GotWordShape,
+    DeliverMessageShape,
     SelfFencingShape,
     DepartShape,
-    CondemnShape,
+    FenceSelfShape,
     ResetOverShape,
   ],
   sends: [],
@@ -444,7 +477,7 @@ export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
     RegularShape,
     SyncDoneShape,
     SynchronizedShape,
-    CastWordShape,
+    MulticastMessageShape,
     AnnouncedShape,
     ServingShape,
     AwaitResetShape,
@@ -504,8 +537,8 @@ function reactOfWatchdogChip(name: string, phase: WatchdogChipPhase): Reaction<W
     .with('DisarmWatchdog', () => x => onDisarmWatchdog(x))
     .with('Stall', () => x => onStall(x))
     .with('Proceed', () => x => onProceed(x))
-    .with('Perish', () => x => onPerish(x))
-    .with('Meddle', () => x => onMeddle(x))
+    .with('Perish', () => x => onDaemonDies(x))
+    .with('Meddle', () => x => onForeignFeed(x))
     .with('bite', () => x => onBite(x))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -549,7 +582,7 @@ function onProceed(x: WatchdogChipWork): void {
   feed(x)
 }
 
-function onPerish(x: WatchdogChipWork): void {
+function onDaemonDies(x: WatchdogChipWork): void {
   const { config } = x
   x.become(9, 'Closed')
   if (x.asked(10, config.magicClose)) {
@@ -559,14 +592,14 @@ function onPerish(x: WatchdogChipWork): void {
   }
 }
 
-function onMeddle(x: WatchdogChipWork): void {
+function onForeignFeed(x: WatchdogChipWork): void {
   feed(x)
 }
 
 function onBite(x: WatchdogChipWork): void {
   const { self } = x
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: self }))
-  x.emit(Bitten$({ kind: 'Bitten' }))
+  x.emit(WatchdogFired$({ kind: 'Bitten' }))
 }
 
 function feed(x: WatchdogChipWork): void {
@@ -610,8 +643,8 @@ const rulesOfWatchdogChip: Rules<WatchdogChipConfig, WatchdogChipState> = {
 
 /** Simulates the watchdog device and its Linux driver. */
 export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
-  hears: ArmWatchdog | FeedWatchdog | DisarmWatchdog | Stall | Proceed | Perish | Meddle,
-  emits: WatchdogArmed | PoweredOff | Bitten,
+  hears: ArmWatchdog | FeedWatchdog | DisarmWatchdog | Stall | Proceed | DaemonDies | ForeignFeed,
+  emits: WatchdogArmed | PoweredOff | WatchdogFired,
   messages: never,
 }> = {
   kind: 'machine',
@@ -626,9 +659,17 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
     { kind: 'record', name: 'boot', tag: true, fields: [] },
   ],
   receives: [],
-  hears: [ArmWatchdogShape, FeedWatchdogShape, DisarmWatchdogShape, StallShape, ProceedShape, PerishShape, MeddleShape],
+  hears: [
+    ArmWatchdogShape,
+    FeedWatchdogShape,
+    DisarmWatchdogShape,
+    StallShape,
+    ProceedShape,
+    DaemonDiesShape,
+    ForeignFeedShape,
+  ],
   sends: [],
-  emits: [WatchdogArmedShape, PoweredOffShape, BittenShape],
+  emits: [WatchdogArmedShape, PoweredOffShape, WatchdogFiredShape],
   sites: sitesOfWatchdogChip,
   rules: rulesOfWatchdogChip,
   configure: (self, given) => configure(settingsOfWatchdogChip, self, given),
@@ -636,3 +677,17 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   step: (context, state, input, watch) => takeStep(rulesOfWatchdogChip, context, state, input, watch),
   quick: quickStep(rulesOfWatchdogChip, copyOfWatchdogChip),
 }
+
+// The serialised names, for programs that import them.
+export type CastWord = MulticastMessage
+export const CastWordShape = MulticastMessageShape
+export type GotWord = DeliverMessage
+export const GotWordShape = DeliverMessageShape
+export type Perish = DaemonDies
+export const PerishShape = DaemonDiesShape
+export type Meddle = ForeignFeed
+export const MeddleShape = ForeignFeedShape
+export type Condemn = FenceSelf
+export const CondemnShape = FenceSelfShape
+export type Bitten = WatchdogFired
+export const BittenShape = WatchdogFiredShape

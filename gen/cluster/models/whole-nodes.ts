@@ -7,8 +7,8 @@ import { List, type SortedSet, setOf } from '../../../src/core/value.ts'
 import { runs } from '../../cluster/history-entries.ts'
 import type { Cluster } from '../../cluster/messages.ts'
 import { migratable } from '../../cluster/migration.ts'
-import type { Own } from '../../cluster/outcomes.ts'
-import type { Cib, Outcome } from '../../policy/cib.ts'
+import type { NodeHistory } from '../../cluster/outcomes.ts'
+import type { Cib, OpHistoryEntry } from '../../policy/cib.ts'
 import { taskStop } from '../../policy/ocf.ts'
 
 /**
@@ -22,7 +22,7 @@ const { itemAt } = partialOps(file)
  * The resources that a node's own history shows as running, and that may run only once. The source of a live migration is stopped
  * after the target has taken over, so only `RecordedActivity` checks a resource that can migrate.
  */
-export function alone(own: Own, cib: Cib): SortedSet<string> {
+export function alone(own: NodeHistory, cib: Cib): SortedSet<string> {
   return without(
     setOf<string>(
       own.histories.items.filter(h => isShownRunning(h.outcomes) && isSingle(h.name, cib)).map(h => h.name),
@@ -35,8 +35,8 @@ export function alone(own: Own, cib: Cib): SortedSet<string> {
  * A pending or failed stop shows nothing: it may be a precaution after a failed probe or an injected failure, on a node where the
  * resource never ran. `RecordedActivity` remembers a resource that did run until its stop succeeds.
  */
-export function isShownRunning(entries: List<Outcome>): boolean {
-  return runs(new List<Outcome>(entries.items.filter(o => o.task !== taskStop)))
+export function isShownRunning(entries: List<OpHistoryEntry>): boolean {
+  return runs(new List<OpHistoryEntry>(entries.items.filter(o => o.task !== taskStop)))
 }
 
 export function isSingle(name2: string, cib: Cib): boolean {

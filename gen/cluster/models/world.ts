@@ -26,33 +26,33 @@ import {
   type TrueRole,
 } from '../../cluster/disruptions.ts'
 import {
-  type Answer,
-  AnswerShape,
-  type Ask,
-  AskShape,
+  type AgentExited,
+  AgentExitedShape,
   type Cluster,
+  type ClusterRequest,
   ClusterShape,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
   type Inherited,
   InheritedShape,
-  type Order,
   type ParametersCompared,
   ParametersComparedShape,
   type Planned,
   PlannedShape,
   type Reconfigured,
   ReconfiguredShape,
-  type Run,
-  RunShape,
+  type RequestAnswered,
+  RequestAnsweredShape,
+  type RunAgent,
+  RunAgentShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { type Booted, BootedShape, type Kill, KillShape } from '../../cluster/models/abstract-ring.ts'
 import { cluster, redefined, unmanaged, withOption } from '../../cluster/models/cibs.ts'
-import { type Ending, type Instance, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type AgentResult, type Instance, type Job, JobShape } from '../../cluster/outcomes.ts'
 import {
   type Activated,
   ActivatedShape,
@@ -62,7 +62,7 @@ import {
   QuorumsIntersectShape,
   type Role,
 } from '../../cluster/properties.ts'
-import { type Enquire, EnquireShape } from '../../cluster/remote-messages.ts'
+import { type RequestState, RequestStateShape } from '../../cluster/remote-messages.ts'
 import {
   type CibLoaded,
   CibLoadedShape,
@@ -124,7 +124,7 @@ export type Break = Rec & { readonly kind: 'Break' }
  * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
  * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off. `FenceFirst` fences node 1.
  */
-export type Wish =
+export type OperatorRequest =
   | 'Replace'
   | 'Redefine'
   | 'RedefineInMaintenance'
@@ -141,10 +141,10 @@ export type Wish =
   | 'Revoke'
   | 'FenceFirst'
 
-export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
+export type Command = Rec & { readonly kind: 'Command'; readonly wish: OperatorRequest }
 
 /** Two operations of one resource are running at once. */
-export type Twice = Rec & { readonly kind: 'Twice' }
+export type OperationsOverlap = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
   kind: 'record',
@@ -161,9 +161,10 @@ export const FailShape: RecordShape = { kind: 'record', name: 'Fail', tag: true,
 
 export const BreakShape: RecordShape = { kind: 'record', name: 'Break', tag: true, fields: [] }
 
-export const WishShape: EnumShape = {
+export const OperatorRequestShape: EnumShape = {
   kind: 'enum',
   name: 'Wish',
+  source: 'OperatorRequest',
   cases: [
     { name: 'Replace', fields: [] },
     { name: 'Redefine', fields: [] },
@@ -187,10 +188,16 @@ export const CommandShape: RecordShape = {
   kind: 'record',
   name: 'Command',
   tag: true,
-  fields: [{ name: 'wish', shape: WishShape }],
+  fields: [{ name: 'wish', shape: OperatorRequestShape }],
 }
 
-export const TwiceShape: RecordShape = { kind: 'record', name: 'Twice', tag: true, fields: [] }
+export const OperationsOverlapShape: RecordShape = {
+  kind: 'record',
+  name: 'Twice',
+  source: 'OperationsOverlap',
+  tag: true,
+  fields: [],
+}
 
 const Role$ = maker<Role>('resource', 'promoted')
 const Job$ = maker<Job>(
@@ -211,24 +218,24 @@ const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const Kill$ = maker<Kill>('kind')
 const takes$ = maker<Named>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
-const Twice$ = maker<Twice>('kind')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
+const OperationsOverlap$ = maker<OperationsOverlap>('kind')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
 const Condition$ = maker<Condition>('role', 'hasFailed', 'definition')
 const Instance$ = maker<Instance>('name', 'number')
 const ConditionChanged$ = maker<ConditionChanged>('kind', 'machine', 'instance', 'condition')
 const Deactivated$ = maker<Deactivated>('kind', 'role')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const SetStandby$ = maker<Order>('kind', 'node', 'on')
-const Retire$ = maker<Order>('kind')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const SetStandby$ = maker<ClusterRequest>('kind', 'node', 'on')
+const RequestShutdown$ = maker<ClusterRequest>('kind')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
-const CleanUp$ = maker<Order>('kind', 'cleanup')
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
-const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
-const Fence$ = maker<Order>('kind', 'node', 'action')
+const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
+const LeaseTicket$ = maker<ClusterRequest>('kind', 'ticket', 'validFor', 'standby')
+const Fence$ = maker<ClusterRequest>('kind', 'node', 'action')
 
 export const web: Role = Role$({ resource: 'web', promoted: false })
 
@@ -472,10 +479,10 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .with('Booted', () => (x, { body }) => onBooted(x, body as Booted))
     .with('start', () => x => onStartOfTrials(x))
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
-    .with('Enquire', () => (x, { body }) => onEnquire(x, body as Enquire))
+    .with('Enquire', () => (x, { body }) => onRequestState(x, body as RequestState))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('takes', () => x => onTakes(x))
     .with('Break', () => x => onBreak(x))
@@ -511,17 +518,17 @@ function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   state.planned = x.wrote(26, labelIn(cluster))
 }
 
-function onRun(x: TrialsWork, { job }: Run): void {
+function onRunAgent(x: TrialsWork, { job }: RunAgent): void {
   const { config, state } = x
   if (x.asked(27, job.name === 'address')) {
     runAddress(x, job)
     return
   }
   if (x.asked(28, job.name !== 'web' && job.task !== taskStart)) {
-    x.emit(Ended$({
+    x.emit(AgentExited$({
       kind: 'Ended',
       job,
-      ending: Ending$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
+      ending: AgentResult$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
     }))
   }
   if (!x.asked(29, job.name === 'web')) return x.refuse(29) // it is stuck
@@ -532,13 +539,13 @@ function onRun(x: TrialsWork, { job }: Run): void {
     if (x.asked(30, other.interval > 0 && among<string>(job.task, taskStop, taskDemote) && config.prompt)) {
       finish(x)
     } else if (x.asked(31, other.interval > 0 && job.task === taskStop)) {
-      x.emit(Ended$({
+      x.emit(AgentExited$({
         kind: 'Ended',
         job: other,
-        ending: Ending$({ status: statusCancelled, code: exitError, at: 0, reason: '' }),
+        ending: AgentResult$({ status: statusCancelled, code: exitError, at: 0, reason: '' }),
       }))
     } else {
-      x.emit(Twice$({ kind: 'Twice' }))
+      x.emit(OperationsOverlap$({ kind: 'Twice' }))
     }
   }
   state.doing = x.wrote(32, job)
@@ -563,7 +570,7 @@ function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
 }
 
 /** A satellite has no CIB. Its models change the parameters at most once. */
-function onEnquire(x: TrialsWork, { defined }: Enquire): void {
+function onRequestState(x: TrialsWork, { defined }: RequestState): void {
   const { state } = x
   state.configured = x.wrote(40, size(defined) === 0 ? '' : 'a')
   state.planned = x.wrote(41, state.configured)
@@ -624,10 +631,10 @@ function runAddress(x: TrialsWork, job: Job): void {
       condition,
     }))
   }
-  x.emit(Ended$({
+  x.emit(AgentExited$({
     kind: 'Ended',
     job,
-    ending: Ending$({
+    ending: AgentResult$({
       status: statusDone,
       code: state.address || job.task !== taskMonitor ? exitOk : exitNotRunning,
       at: 0,
@@ -673,10 +680,10 @@ function finish(x: TrialsWork): void {
     }
     const found: number = state.promoted ? exitPromoted : state.active ? exitOk : exitNotRunning
     const code: number = refuses ? exitNotConfigured : failing ? exitError : job.task === taskMonitor ? found : exitOk
-    x.emit(Ended$({
+    x.emit(AgentExited$({
       kind: 'Ended',
       job,
-      ending: Ending$({
+      ending: AgentResult$({
         status: statusDone,
         code,
         at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '253:13'),
@@ -833,9 +840,9 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
  * resource never ends.
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
-  hears: Booted | Planned | Run | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
-  emits: ConditionChanged | Ended | Activated | Deactivated | Inherited | Twice | ParametersCompared,
-  messages: Enquire,
+  hears: Booted | Planned | RunAgent | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
+  emits: ConditionChanged | AgentExited | Activated | Deactivated | Inherited | OperationsOverlap | ParametersCompared,
+  messages: RequestState,
 }> = {
   kind: 'machine',
   name: 'Trials',
@@ -845,11 +852,11 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   phases: [],
   state: rulesOfTrials.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [] }],
-  receives: [EnquireShape],
+  receives: [RequestStateShape],
   hears: [
     BootedShape,
     PlannedShape,
-    RunShape,
+    RunAgentShape,
     SynchronizedShape,
     ReconfiguredShape,
     CompareParametersShape,
@@ -861,11 +868,11 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   sends: [],
   emits: [
     ConditionChangedShape,
-    EndedShape,
+    AgentExitedShape,
     ActivatedShape,
     DeactivatedShape,
     InheritedShape,
-    TwiceShape,
+    OperationsOverlapShape,
     ParametersComparedShape,
   ],
   sites: sitesOfTrials,
@@ -881,8 +888,8 @@ export interface ConsoleConfig {
 }
 
 export interface ConsoleState {
-  readonly acknowledged: SortedSet<Wish>
-  readonly wishes: List<Wish>
+  readonly acknowledged: SortedSet<OperatorRequest>
+  readonly wishes: List<OperatorRequest>
   readonly armed: SortedSet<Named>
 }
 
@@ -893,8 +900,8 @@ type ConsoleWork = Work<ConsoleConfig, ConsoleState>
 /** The state before `start`. */
 function freshOfConsole(): ConsoleState {
   return {
-    acknowledged: emptySet<Wish>(),
-    wishes: List.of<Wish>(),
+    acknowledged: emptySet<OperatorRequest>(),
+    wishes: List.of<OperatorRequest>(),
     armed: emptySet(),
   }
 }
@@ -913,7 +920,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
   return match<string, Reaction<ConsoleWork>>(name)
     .with('start', () => () => {})
     .with('Command', () => (x, { body }) => onCommand(x, body as Command))
-    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('Answer', () => (x, { body }) => onRequestAnswered(x, body as RequestAnswered))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -924,13 +931,13 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   if (wish === 'Replace') {
     replace(x, alter(config.base, { source: self === 1 ? 'first' : 'second' }))
   } else if (wish === 'Redefine') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: Configure$({ kind: 'Configure', cluster: relabelled(x), changed: setOf<string>(['web']) }),
     }))
   } else if (wish === 'RedefineInMaintenance') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: Configure$({
@@ -940,7 +947,7 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
       }),
     }))
   } else if (wish === 'Restore') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: Configure$({ kind: 'Configure', cluster: config.base, changed: setOf<string>(['web']) }),
@@ -954,11 +961,11 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   } else if (wish === 'Resume') {
     replace(x, config.base)
   } else if (wish === 'Standby') {
-    x.emit(Ask$({ kind: 'Ask', id, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
+    x.emit(SubmitRequest$({ kind: 'Ask', id, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
   } else if (wish === 'Shutdown') {
-    x.emit(Ask$({ kind: 'Ask', id, order: Retire$({ kind: 'Retire' }) }))
+    x.emit(SubmitRequest$({ kind: 'Ask', id, order: RequestShutdown$({ kind: 'Retire' }) }))
   } else if (wish === 'Cleanup') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: CleanUp$({
@@ -974,21 +981,21 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
       }),
     }))
   } else if (wish === 'Grant') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: true, standby: false }),
     }))
   } else if (wish === 'Lease') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: LeaseTicket$({ kind: 'LeaseTicket', ticket: 'shop', validFor: 10000, standby: false }),
     }))
   } else if (wish === 'FenceFirst') {
-    x.emit(Ask$({ kind: 'Ask', id, order: Fence$({ kind: 'Fence', node: 1, action: 'reboot' }) }))
+    x.emit(SubmitRequest$({ kind: 'Ask', id, order: Fence$({ kind: 'Fence', node: 1, action: 'reboot' }) }))
   } else {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: false, standby: false }),
@@ -996,19 +1003,19 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
+function onRequestAnswered(x: ConsoleWork, { id, done: done2 }: RequestAnswered): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '335:66'), '335:59')])),
+      union(state.acknowledged, setOf<OperatorRequest>([itemAt(state.wishes, int(id - 1, '335:66'), '335:59')])),
     )
   }
 }
 
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: size(state.wishes),
     order: Configure$({ kind: 'Configure', cluster: given2, changed: emptySet<string>() }),
@@ -1038,8 +1045,8 @@ const sitesOfConsole: readonly Site[] = [
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   state: [
-    { name: 'acknowledged', shape: { kind: 'set', of: WishShape }, durable: true },
-    { name: 'wishes', shape: { kind: 'list', of: WishShape }, durable: false },
+    { name: 'acknowledged', shape: { kind: 'set', of: OperatorRequestShape }, durable: true },
+    { name: 'wishes', shape: { kind: 'list', of: OperatorRequestShape }, durable: false },
   ],
   fresh: freshOfConsole,
   react: reactOfConsole,
@@ -1047,7 +1054,11 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 }
 
 /** Submits the operator's requests, and records which of them were acknowledged. */
-export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
+export const Console: Machine<ConsoleConfig, ConsoleState, {
+  hears: Command | RequestAnswered,
+  emits: SubmitRequest,
+  messages: never,
+}> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
@@ -1057,9 +1068,9 @@ export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | An
   state: rulesOfConsole.state,
   timers: [],
   receives: [],
-  hears: [CommandShape, AnswerShape],
+  hears: [CommandShape, RequestAnsweredShape],
   sends: [],
-  emits: [AskShape],
+  emits: [SubmitRequestShape],
   sites: sitesOfConsole,
   rules: rulesOfConsole,
   configure: (self, given) => configure(settingsOfConsole, self, given),
@@ -1100,8 +1111,8 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
   return match<string, Reaction<ExecutorRulesWork>>(name)
     .with('start', () => () => {})
     .with('QuorumChanged', () => (x, { body, at }) => onQuorumChanged(x, body as QuorumChanged, at))
-    .with('Run', () => (x, { body, at }) => onRunOfExecutorRules(x, body as Run, at))
-    .with('Twice', () => (x, { at }) => onTwice(x, at))
+    .with('Run', () => (x, { body, at }) => onRunAgentOfExecutorRules(x, body as RunAgent, at))
+    .with('Twice', () => (x, { at }) => onOperationsOverlap(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -1113,12 +1124,12 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
+function onRunAgentOfExecutorRules(x: ExecutorRulesWork, { job }: RunAgent, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== taskStart || has(state.quorate, node))
 }
 
-function onTwice(x: ExecutorRulesWork, node: NodeId): void {
+function onOperationsOverlap(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
 
@@ -1153,7 +1164,7 @@ export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   state: rulesOfExecutorRules.state,
   timers: [],
   receives: [],
-  hears: [QuorumChangedShape, RunShape, TwiceShape],
+  hears: [QuorumChangedShape, RunAgentShape, OperationsOverlapShape],
   sends: [],
   emits: [],
   sites: sitesOfExecutorRules,
@@ -1163,3 +1174,9 @@ export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   step: (context, state, input, watch) => takeStep(rulesOfExecutorRules, context, state, input, watch),
   quick: quickStep(rulesOfExecutorRules, copyOfExecutorRules),
 }
+
+// The serialised names, for programs that import them.
+export type Wish = OperatorRequest
+export const WishShape = OperatorRequestShape
+export type Twice = OperationsOverlap
+export const TwiceShape = OperationsOverlapShape

@@ -34,7 +34,7 @@ const { itemAt, valueAt } = partialOps(file)
 
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 
 /**
  * Bans a role of the resource with CIB entry `e` from a host. `reason` appears in explanations as the constraint's id.
@@ -53,7 +53,7 @@ export function addBan(cib: Cib, e: number, role: number, host: number, reason: 
     discovery: 'always',
   })
   cib2 = alter(cib2, {
-    constraints: concat(List.of<Constraint>(Places$({ kind: 'Places', _1: ban })), cib2.constraints),
+    constraints: concat(List.of<Constraint>(RscLocation$({ kind: 'Places', _1: ban })), cib2.constraints),
   })
   return cib2
 }

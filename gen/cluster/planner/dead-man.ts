@@ -27,8 +27,8 @@ import { type Step, hostOf, taskOf, withPredecessors, withSuccessors } from '../
 import { mayHave, underDeadman } from '../../cluster/ticket-loss.ts'
 import type { Cib, Constraint, NodeEntry } from '../../policy/cib.ts'
 import { taskNotify, taskStop } from '../../policy/ocf.ts'
-import { type Work_, promoted } from '../../policy/state.ts'
-import type { Block, Rule, Value } from '../../policy/values.ts'
+import { type SchedulerState, promoted } from '../../policy/state.ts'
+import type { NameValueSet, Rule, Value } from '../../policy/values.ts'
 
 /**
  * Stops the resources of a lost ticket if the fencing that `loss-policy=fence` demands does not happen.
@@ -44,8 +44,8 @@ const file = 'spec/cluster/planner/dead-man.mu'
 const { int, itemAt, max, replaceAt } = partialOps(file)
 
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
-const Needs$ = maker<Constraint>('kind', '_1')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 
 export function fencingSteps(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return keepPairs(
@@ -57,7 +57,7 @@ export function fencingSteps(steps: SortedMap<number, Step>): SortedMap<number, 
 /**
  * Whether an online node may have such resources, and its fencing is not in `steps` or may wait for one that has `failed`.
  */
-export function outlivesTicket(work: Work_, steps: SortedMap<number, Step>, failed: boolean): boolean {
+export function outlivesTicket(work: SchedulerState, steps: SortedMap<number, Step>, failed: boolean): boolean {
   const names = underDeadman(work.cib)
   if (size(names) === 0 || !work.options.fencing) {
     return false
@@ -76,8 +76,8 @@ export function withoutFencing(cib: Cib): Cib {
   const off = booleanValue(false)
   cib2 = alter(cib2, {
     settings: concat(
-      List.of<Block>(
-        Block$({
+      List.of<NameValueSet>(
+        NameValueSet$({
           rule: Known$({ kind: 'Known', holds: true }),
           values: mapOf<string, Value>([['fencing-enabled', off], ['stonith-enabled', off]]),
         }),
@@ -98,7 +98,7 @@ export function withoutFencing(cib: Cib): Cib {
             constraints: replaceAt(
               cib2.constraints,
               i,
-              Needs$({ kind: 'Needs', _1: alter(t, { loss: 'demote' }) }),
+              RscTicket$({ kind: 'Needs', _1: alter(t, { loss: 'demote' }) }),
               '42:7',
             ),
           })

@@ -45,7 +45,7 @@ import {
   stopOrderOf,
 } from '../../cluster/planner/stop-order.ts'
 import { lineage } from '../../cluster/recovery.ts'
-import { type Deed, type Step, defaultOperationTimeout } from '../../cluster/steps.ts'
+import { type Step, type StepCommand, defaultOperationTimeout } from '../../cluster/steps.ts'
 import {
   dependencies,
   dependents,
@@ -60,7 +60,7 @@ import {
   type History,
   type Lowering,
   type NodeEntry,
-  type Outcome,
+  type OpHistoryEntry,
   type Ticket,
   deletionsIn,
 } from '../../policy/cib.ts'
@@ -74,7 +74,7 @@ import {
   taskPromote,
   taskStop,
 } from '../../policy/ocf.ts'
-import { type Options, OptionsShape, type Policy, promoted } from '../../policy/state.ts'
+import { type NoQuorumPolicy, type Options, OptionsShape, promoted } from '../../policy/state.ts'
 import { orphanEntry } from '../../policy/unpack/history.ts'
 import { attributesOf } from '../../policy/unpack/nodes.ts'
 import { optionsOf } from '../../policy/unpack/options.ts'
@@ -114,10 +114,10 @@ export const OutlineShape: RecordShape = {
 }
 
 const Outline$ = maker<Outline>('cib', 'options', 'entries', 'meta')
-const Runs$ = maker<Deed>('kind', 'host', 'job')
-const Passes$ = maker<Deed>('kind')
-const Releases$ = maker<Deed>('kind', 'host')
-const Fences$ = maker<Deed>('kind', 'host', 'action')
+const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
+const PseudoAction$ = maker<StepCommand>('kind')
+const ShutDownNode$ = maker<StepCommand>('kind', 'host')
+const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 const History$ = maker<History>(
   'name',
@@ -130,7 +130,7 @@ const History$ = maker<History>(
   'cleanedUp',
 )
 
-const Policy$Ignore$Freeze = setOf<Policy>(['Ignore', 'Freeze'])
+const Policy$Ignore$Freeze = setOf<NoQuorumPolicy>(['Ignore', 'Freeze'])
 
 export function outlineOf(cib: Cib): Outline {
   const entries = mapOf<string, number>(
@@ -183,7 +183,7 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
     }
     for (const h3 of pairs(due).filter(([h2, some2]) => has(some2, lowering)).map(([h2, some2]) => h2)) {
       for (const job of probesDue(outline, itemAt(cib.nodes, h3, '62:37'), lowering).items) {
-        steps = addStep(steps, Runs$({ kind: 'Runs', host: h3, job }), emptySet<number>())
+        steps = addStep(steps, RunOperation$({ kind: 'Runs', host: h3, job }), emptySet<number>())
         held = union(held, setOf<Lowering>([lowering]))
         occupied = union(occupied, setOf<number>([h3]))
       }
@@ -194,7 +194,7 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
         } else if (!meets(awaited, held) && taskFor(history, lowering, valueAt(due, h3, '71:73')) !== '') {
           steps = addStep(
             steps,
-            Runs$({
+            RunOperation$({
               kind: 'Runs',
               host: h3,
               job: timedJob(outline, history, taskFor(history, lowering, valueAt(due, h3, '74:94'))),
@@ -205,14 +205,18 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
       }
     }
     ends = put(ends, lowering, size(steps))
-    steps = addStep(steps, Passes$({ kind: 'Passes' }), union(earlier, toSet(range(firstId, size(steps) - 1, '81:50'))))
+    steps = addStep(
+      steps,
+      PseudoAction$({ kind: 'Passes' }),
+      union(earlier, toSet(range(firstId, size(steps) - 1, '81:50'))),
+    )
   }
   if (size(occupied) === 0) {
     steps = emptyMap<number, Step>()
   }
   for (const h4 of without(keysOf(due), occupied).items) {
     if (isLeaving(itemAt(cib.nodes, h4, '85:18')) && !input2.urgent) {
-      steps = addStep(steps, Releases$({ kind: 'Releases', host: h4 }), emptySet<number>())
+      steps = addStep(steps, ShutDownNode$({ kind: 'Releases', host: h4 }), emptySet<number>())
     }
   }
   const firstFencing = size(steps)
@@ -221,7 +225,7 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
     h5 => [h5 === cib.coordinator, h5],
   )) {
     const others2 = h6 === cib.coordinator ? toSet(range(firstFencing, size(steps) - 1, '90:69')) : emptySet<number>()
-    steps = addStep(steps, Fences$({ kind: 'Fences', host: h6, action: outline.options.fenceAction }), others2)
+    steps = addStep(steps, FenceNode$({ kind: 'Fences', host: h6, action: outline.options.fenceAction }), others2)
   }
   return steps
 }
@@ -260,7 +264,7 @@ export function actsForTicket(input2: PlanInput): boolean {
 
 export function addStep(
   steps: SortedMap<number, Step>,
-  command: Deed,
+  command: StepCommand,
   after: SortedSet<number>,
 ): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -288,7 +292,7 @@ export function dueOn(outline: Outline, node: NodeEntry): SortedSet<Lowering> {
   const withoutQuorum = setOf<string>(
     pairs(outline.entries).filter(
       ([name2, e]) => !outline.cib.quorate &&
-        !among<Policy>(policy, 'Ignore', 'Freeze') &&
+        !among<NoQuorumPolicy>(policy, 'Ignore', 'Freeze') &&
         itemAt(outline.cib.resources, e, '144:11').class !== 'stonith' &&
         textValue(valueAt(outline.meta, name2, '145:21'), 'requires', '') !== 'nothing'
     ).map(([name2, e]) => name2),
@@ -393,7 +397,7 @@ export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering)
     class: r.class,
     provider: r.provider,
     type: r.type,
-    outcomes: List.of<Outcome>(),
+    outcomes: List.of<OpHistoryEntry>(),
     changedSinceStart: null,
     cleanedUp: false,
   })

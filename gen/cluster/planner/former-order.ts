@@ -26,7 +26,7 @@ import { closureOf, lowerings } from '../../cluster/planner/stop-order.ts'
 import { type Step, agentActionOf, probedResource, withPredecessors, withSuccessors } from '../../cluster/steps.ts'
 import { type Deletion, type Lowering, deletionsIn } from '../../policy/cib.ts'
 import { taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop } from '../../policy/ocf.ts'
-import type { Resource, Work_ } from '../../policy/state.ts'
+import type { Resource, SchedulerState } from '../../policy/state.ts'
 
 /**
  * Stops deleted resources in the order of their former groups and constraints, and before their successors begin (see `cluster/deletions`).
@@ -39,7 +39,7 @@ const { itemAt, valueAt } = partialOps(file)
 
 const Lowering$ = maker<Lowering>('name', 'task')
 
-export function inFormerOrder(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+export function inFormerOrder(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
   for (const deletion of deletionsIn(work.cib).items) {
     const due = loweringsIn(steps2, work)
@@ -78,7 +78,10 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: Work_): Sort
 }
 
 /** The steps of each stop and demotion. Those that a fencing implies are pseudo-actions. */
-export function loweringsIn(steps: SortedMap<number, Step>, work: Work_): SortedMap<Lowering, SortedSet<number>> {
+export function loweringsIn(
+  steps: SortedMap<number, Step>,
+  work: SchedulerState,
+): SortedMap<Lowering, SortedSet<number>> {
   let all: SortedMap<Lowering, SortedSet<number>> = emptyMap<Lowering, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
     const action = itemAt(work.actions, s.action, '42:18')
@@ -199,7 +202,7 @@ export function orderSuccessors(
 }
 
 /** The deleted resources that stay active in this transition. */
-export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, work: Work_): List<Resource> {
+export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, work: SchedulerState): List<Resource> {
   const stopping = setOf<number | null>(
     steps.values.filter(s => itemAt(work.actions, s.action, '103:76').task === 'Stop').map(
       s => itemAt(work.actions, s.action, '103:20').resource
@@ -215,7 +218,7 @@ export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, wo
 }
 
 /** Whether a deleted resource that depended on this ticket is still active. */
-export function isHeldByDeleted(work: Work_, ticket: string): boolean {
+export function isHeldByDeleted(work: SchedulerState, ticket: string): boolean {
   return deletionsIn(work.cib).items.some(
     one => has(one.tickets, ticket) &&
       work.resources.items.some(r => has(one.operations, r.name) && size(r.active) !== 0)

@@ -14,11 +14,11 @@ import {
 } from '../../cluster/gate/roles.ts'
 import { lastAction, showsFailure } from '../../cluster/history-entries.ts'
 import { isPromotableClone } from '../../cluster/migration.ts'
-import { type Instance, type Own, nodeHistoryOf } from '../../cluster/outcomes.ts'
+import { type Instance, type NodeHistory, nodeHistoryOf } from '../../cluster/outcomes.ts'
 import { isOnline, withNodeHistory } from '../../cluster/peers.ts'
 import { lineage } from '../../cluster/recovery.ts'
 import { dependencies, dependents } from '../../cluster/ticket-loss.ts'
-import type { Cib, Outcome, Ticket } from '../../policy/cib.ts'
+import type { Cib, OpHistoryEntry, Ticket } from '../../policy/cib.ts'
 import { exitOk, statusDone, taskMonitor, taskPromote, taskStart } from '../../policy/ocf.ts'
 import { promoted, started } from '../../policy/state.ts'
 
@@ -67,7 +67,7 @@ export function isPromotable(cib: Cib, name2: string): boolean {
 
 export function withProbeReplaced(cib: Cib, host: number, name2: string, number2: number | null, task: string): Cib {
   let cib2: Cib = cib
-  let own: Own = nodeHistoryOf(itemAt(cib2.nodes, host, '37:27'))
+  let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, host, '37:27'))
   for (const i of indices(own.histories).items) {
     const history = itemAt(own.histories, i, '39:19')
     const probe = lastAction(history.outcomes)
@@ -84,7 +84,9 @@ export function withProbeReplaced(cib: Cib, host: number, name2: string, number2
               own.histories,
               i,
               alter(itemAt(own.histories, i, '47:7'), {
-                outcomes: List.of<Outcome>(alter(probe, { task, status: statusDone, code: exitOk, expected: exitOk })),
+                outcomes: List.of<OpHistoryEntry>(
+                  alter(probe, { task, status: statusDone, code: exitOk, expected: exitOk }),
+                ),
               }),
               '47:7',
             ),

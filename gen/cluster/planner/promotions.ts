@@ -24,8 +24,8 @@ import { addBan } from '../../cluster/planner/bans.ts'
 import type { Replan } from '../../cluster/planner/replanning.ts'
 import { outermost } from '../../cluster/remote-grace.ts'
 import {
-  type Deed,
   type Step,
+  type StepCommand,
   isFullyPromoted,
   isOfPromotable,
   mayEnablePromotion,
@@ -35,7 +35,7 @@ import {
 import { gateProtocol } from '../../cluster/versions.ts'
 import type { Cib, NodeEntry } from '../../policy/cib.ts'
 import { taskDemote, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
-import { type Work_, promoted, topOf } from '../../policy/state.ts'
+import { type SchedulerState, promoted, topOf } from '../../policy/state.ts'
 
 /**
  * Decides when a further transition tries to fill a vacant promoted role.
@@ -68,7 +68,7 @@ export function failuresOn(node: NodeEntry, name2: string): number {
 }
 
 /** The fail count of the promotions of the instance that an action starts. */
-export function failedPromotions(command: Deed, cib: Cib): number {
+export function failedPromotions(command: StepCommand, cib: Cib): number {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (job.task === taskStart) {
@@ -115,7 +115,7 @@ export function isPausing(node: NodeEntry, name2: string): boolean {
 /**
  * Whether a step recovers an instance, or starts one after a failed promotion, and its clone will have too few promoted instances.
  */
-export function leavesRoleVacant(step: Step, work: Work_): boolean {
+export function leavesRoleVacant(step: Step, work: SchedulerState): boolean {
   const r = itemAt(work.actions, step.action, '57:11').resource ?? 0
   const instance = itemAt(work.resources, r, '58:18')
   return (instance.failed ||
@@ -129,7 +129,7 @@ export function leavesRoleVacant(step: Step, work: Work_): boolean {
 export function promotionRetry(
   steps: SortedMap<number, Step>,
   cluster: Cluster,
-  work: Work_,
+  work: SchedulerState,
   paused: SortedMap<string, SortedSet<NodeId>>,
   protocol: number,
 ): List<Replan> {

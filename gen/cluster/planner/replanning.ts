@@ -6,9 +6,9 @@ import { List, type Rec, type SortedMap, maker, same } from '../../../src/core/v
 import { isMonitorEntry } from '../../cluster/history-entries.ts'
 import { stopsOn } from '../../cluster/migration.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Job,
-  type Own,
+  type NodeHistory,
   failed,
   historyOf,
   isProbe,
@@ -16,9 +16,9 @@ import {
   withFailuresCleared,
   withoutHistory,
 } from '../../cluster/outcomes.ts'
-import { type Deed, type Step, taskOf } from '../../cluster/steps.ts'
+import { type Step, type StepCommand, taskOf } from '../../cluster/steps.ts'
 import { gateProtocol, repeatedProbeProtocol } from '../../cluster/versions.ts'
-import type { Outcome } from '../../policy/cib.ts'
+import type { OpHistoryEntry } from '../../policy/cib.ts'
 import { taskDemote, taskMigrateFrom, taskNotify } from '../../policy/ocf.ts'
 
 /**
@@ -46,7 +46,7 @@ export const ReplanShape: EnumShape = {
 
 const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
-const Passes$ = maker<Deed>('kind')
+const PseudoAction$ = maker<StepCommand>('kind')
 const ReplanAfterPause$ = maker<Replan>('kind', 'seconds', 'reason')
 
 export const monitorCancelled: Replan = ReplanAfterActions$({
@@ -55,7 +55,7 @@ export const monitorCancelled: Replan = ReplanAfterActions$({
 })
 
 /** For a step that begins. `history` is that of its node until then. */
-export function replansAtStep(command: Deed, history: Own): List<Replan> {
+export function replansAtStep(command: StepCommand, history: NodeHistory): List<Replan> {
   if (command.kind === 'Forgives') {
     const { name: name2 } = command
     if (!same(withFailuresCleared(history, name2), history)) {
@@ -87,9 +87,9 @@ export function replansAtStep(command: Deed, history: Own): List<Replan> {
 export function replansAtResult(
   host: number,
   job: Job,
-  ending: Ending,
+  ending: AgentResult,
   planned: boolean,
-  history: Own,
+  history: NodeHistory,
   left: SortedMap<number, Step>,
   protocol: number,
 ): List<Replan> {
@@ -121,7 +121,7 @@ export function replansAtResult(
  * For a result that has dropped the history (see `provesNothing`). The gate takes the resource for unprobed on that node, and would
  * refuse the starts of this plan.
  */
-export function replansAtDroppedHistory(job: Job, history: Own, protocol: number): List<Replan> {
+export function replansAtDroppedHistory(job: Job, history: NodeHistory, protocol: number): List<Replan> {
   return protocol >= repeatedProbeProtocol && isProbe(job) && size(outcomesOf(history, job)) === 0
     ? List.of<Replan>(ReplanAtOnce$({ kind: 'ReplanAtOnce', reason: 'a probe with old parameters has proved nothing' }))
     : List.of<Replan>()
@@ -129,7 +129,7 @@ export function replansAtDroppedHistory(job: Job, history: Own, protocol: number
 
 /** For an action that the gate refuses. Without other steps, the next plan would be the same. */
 export function replansAtRefusal(left: SortedMap<number, Step>): List<Replan> {
-  return left.values.some(s => !same(s.deed, Passes$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)
+  return left.values.some(s => !same(s.deed, PseudoAction$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)
     ? List.of<Replan>(
         ReplanAfterPause$({
           kind: 'ReplanAfterPause',

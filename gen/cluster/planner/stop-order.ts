@@ -24,7 +24,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import { lineage } from '../../cluster/recovery.ts'
-import { type Cib, type Lowering, LoweringShape, type Order, type Party } from '../../policy/cib.ts'
+import { type Cib, type ColocationSide, type Lowering, LoweringShape, type Order } from '../../policy/cib.ts'
 import { taskDemote, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { promoted } from '../../policy/state.ts'
@@ -117,7 +117,7 @@ export function lowerings(names: SortedSet<string>, task: string): SortedSet<Low
   return setOf<Lowering>(names.items.map(name2 => Lowering$({ name: name2, task })))
 }
 
-export function endOf(side: Party, below: List<SortedSet<string>>): SortedSet<Lowering> {
+export function endOf(side: ColocationSide, below: List<SortedSet<string>>): SortedSet<Lowering> {
   return lowerings(itemAt(below, side.resource, '50:13'), side.role === promoted ? taskDemote : taskStop)
 }
 

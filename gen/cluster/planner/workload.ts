@@ -6,10 +6,10 @@ import { List, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import { type Instance, emptyHistory, jobFor, outcome, withUnfencedMark } from '../../cluster/outcomes.ts'
 import { asLost, asOnline } from '../../cluster/peers.ts'
 import { dependencies } from '../../cluster/ticket-loss.ts'
-import type { Cib, History, NodeEntry, Outcome, Promotion, ResourceEntry } from '../../policy/cib.ts'
+import type { Cib, History, NodeEntry, OpHistoryEntry, Promotion, ResourceEntry } from '../../policy/cib.ts'
 import { exitNotRunning, exitOk, statusDone, taskMonitor, taskPromote, taskStart } from '../../policy/ocf.ts'
-import { type Resource, type Work_, promoted } from '../../policy/state.ts'
-import type { Block } from '../../policy/values.ts'
+import { type Resource, type SchedulerState, promoted } from '../../policy/state.ts'
+import type { NameValueSet } from '../../policy/values.ts'
 import { longestStall } from '../../totem/delivery-queue.ts'
 
 /**
@@ -43,11 +43,11 @@ export function longestPlan(token: number, consensus: number, hasWatchdog: boole
   return Math.max(token, hasWatchdog ? Math.min(int(token + consensus, '18:38'), longestStall) : longestStall)
 }
 
-export function withoutRestraints(sets: List<Block>): List<Block> {
+export function withoutRestraints(sets: List<NameValueSet>): List<NameValueSet> {
   const restraints = setOf<string>(
     ['target-role', 'is-managed', 'maintenance', 'standby', 'maintenance-mode', 'stop-all-resources'],
   )
-  return new List<Block>(
+  return new List<NameValueSet>(
     sets.items.filter(s => !subset(keysOf(s.values), restraints)).map(
       s => alter(s, { values: dropKeys(s.values, restraints) })
     ),
@@ -82,7 +82,7 @@ export function isCloned(cib: Cib, parent: number | null): boolean {
 }
 
 /** Everything runs where the scheduler has put it in `work`, and the node with the most resources is lost. */
-export function failover(work: Work_): Cib {
+export function failover(work: SchedulerState): Cib {
   let cib: Cib = work.cib
   const primitives = new List<Resource>(work.resources.items.filter(r => r.sort === 'Primitive'))
   const absent = mapOf<Instance, History>(
@@ -129,9 +129,11 @@ export function historyAfter(cib: Cib, r: Resource, task: string, code: number):
     class: entry.class,
     provider: entry.provider,
     type: entry.type,
-    outcomes: List.of<Outcome>(),
+    outcomes: List.of<OpHistoryEntry>(),
     changedSinceStart: null,
     cleanedUp: false,
   })
-  return alter(blank, { outcomes: List.of<Outcome>(outcome(jobFor(blank, task, 0), statusDone, code, cib.now, false)) })
+  return alter(blank, {
+    outcomes: List.of<OpHistoryEntry>(outcome(jobFor(blank, task, 0), statusDone, code, cib.now, false)),
+  })
 }

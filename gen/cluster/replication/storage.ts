@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import type { Rec } from '../../../src/core/value.ts'
-import type { Order } from '../../cluster/messages.ts'
+import type { ClusterRequest } from '../../cluster/messages.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
 
 /**
@@ -115,6 +115,6 @@ export const NoSpaceShape: RecordShape = {
 /** An edit of at most this many bytes fits into an unused reserve. */
 export const largestUncheckedEdit: number = 16384
 
-export function changesConfiguration(order: Order): boolean {
+export function changesConfiguration(order: ClusterRequest): boolean {
   return order.kind === 'Revise' || order.kind === 'Configure' || order.kind === 'SetStandby'
 }

@@ -53,15 +53,16 @@ const file = 'spec/corosync/models/cfg.mu'
 const { valueAt } = partialOps(file)
 
 /** A client's next action. Clients are synchronous: one that waits for an answer can only disconnect. */
-export type CfgDeed = 'Tracks' | 'Untracks' | 'Agrees' | 'Refuses' | 'Disconnects' | 'Proposes' | 'Forces' | 'Reloads'
+export type CfgAction = 'Tracks' | 'Untracks' | 'Agrees' | 'Refuses' | 'Disconnects' | 'Proposes' | 'Forces' | 'Reloads'
 
-export type ClientActs = Rec & { readonly kind: 'ClientActs'; readonly client: number; readonly deed: CfgDeed }
+export type ClientActs = Rec & { readonly kind: 'ClientActs'; readonly client: number; readonly deed: CfgAction }
 
 export type OperatorKills = Rec & { readonly kind: 'OperatorKills'; readonly node: NodeId }
 
-export const CfgDeedShape: EnumShape = {
+export const CfgActionShape: EnumShape = {
   kind: 'enum',
   name: 'CfgDeed',
+  source: 'CfgAction',
   cases: [
     { name: 'Tracks', fields: [] },
     { name: 'Untracks', fields: [] },
@@ -78,7 +79,7 @@ export const ClientActsShape: RecordShape = {
   kind: 'record',
   name: 'ClientActs',
   tag: true,
-  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'deed', shape: CfgDeedShape }],
+  fields: [{ name: 'client', shape: { kind: 'int' } }, { name: 'deed', shape: CfgActionShape }],
 }
 
 export const OperatorKillsShape: RecordShape = {
@@ -380,3 +381,7 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type CfgDeed = CfgAction
+export const CfgDeedShape = CfgActionShape

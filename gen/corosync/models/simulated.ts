@@ -75,7 +75,7 @@ export type Quit = Rec & { readonly kind: 'Quit' }
 export type Vanish = Rec & { readonly kind: 'Vanish' }
 
 /** A receiving node, and the node that it receives from. */
-export type Ear = Rec & { readonly node: NodeId; readonly of: NodeId }
+export type SenderAtReceiver = Rec & { readonly node: NodeId; readonly of: NodeId }
 
 /** Whether a node is quorate, and its membership. */
 export type Verdict = Rec & { readonly quorate: boolean; readonly members: SortedSet<NodeId> }
@@ -86,9 +86,10 @@ export const QuitShape: RecordShape = { kind: 'record', name: 'Quit', tag: true,
 
 export const VanishShape: RecordShape = { kind: 'record', name: 'Vanish', tag: true, fields: [] }
 
-export const EarShape: RecordShape = {
+export const SenderAtReceiverShape: RecordShape = {
   kind: 'record',
   name: 'Ear',
+  source: 'SenderAtReceiver',
   tag: false,
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'of', shape: { kind: 'node' } }],
 }
@@ -107,7 +108,7 @@ const CpgMcast$ = maker<CpgMcast>('kind', 'client', 'body', 'size')
 const CpgJoin$ = maker<CpgJoin>('kind', 'client', 'group', 'pid')
 const CpgLeave$ = maker<CpgLeave>('kind', 'client')
 const CpgFinalize$ = maker<CpgFinalize>('kind', 'client')
-const Ear$ = maker<Ear>('node', 'of')
+const SenderAtReceiver$ = maker<SenderAtReceiver>('node', 'of')
 const Verdict$ = maker<Verdict>('quorate', 'members')
 
 /** A client sends these messages cyclically, so a receiver knows which one comes next. */
@@ -271,7 +272,7 @@ export interface CallsConfig {}
 export interface CallsState {
   readonly views: SortedMap<NodeId, SortedSet<NodeId>>
   /** The index of the next expected message, once one has been received. */
-  readonly next: SortedMap<Ear, number>
+  readonly next: SortedMap<SenderAtReceiver, number>
   /** The nodes that have crashed, or whose client has ever left. */
   readonly quit: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
@@ -285,7 +286,7 @@ type CallsWork = Work<CallsConfig, CallsState>
 function freshOfCalls(): CallsState {
   return {
     views: emptyMap<NodeId, SortedSet<NodeId>>(),
-    next: emptyMap<Ear, number>(),
+    next: emptyMap<SenderAtReceiver, number>(),
     quit: emptySet<NodeId>(),
     armed: emptySet(),
   }
@@ -358,7 +359,7 @@ function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg
 function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: NodeId): void {
   const { state } = x
   x.assert(11, 'member', has(get(state.views, node) ?? emptySet<NodeId>(), from2))
-  const ear = Ear$({ node, of: from2 })
+  const ear = SenderAtReceiver$({ node, of: from2 })
   const heard = new List<number>(
     indices(words).items.filter(i => itemAt(words, i, '108:50') === itemAt(parts, 0, '108:62')),
   )
@@ -425,7 +426,7 @@ const rulesOfCalls: Rules<CallsConfig, CallsState> = {
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
       durable: false,
     },
-    { name: 'next', shape: { kind: 'map', key: EarShape, of: { kind: 'int' } }, durable: false },
+    { name: 'next', shape: { kind: 'map', key: SenderAtReceiverShape, of: { kind: 'int' } }, durable: false },
     { name: 'quit', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfCalls,
@@ -607,3 +608,7 @@ export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {
   step: (context, state, input, watch) => takeStep(rulesOfVerdicts, context, state, input, watch),
   quick: quickStep(rulesOfVerdicts, copyOfVerdicts),
 }
+
+// The serialised names, for programs that import them.
+export type Ear = SenderAtReceiver
+export const EarShape = SenderAtReceiverShape

@@ -101,12 +101,12 @@ export type Reform = Rec & { readonly kind: 'Reform' }
 export type Speak = Rec & { readonly kind: 'Speak' }
 
 /** A client of a node. */
-export type Seat = Rec & { readonly node: NodeId; readonly client: number }
+export type GroupClient = Rec & { readonly node: NodeId; readonly client: number }
 
-export type Said = Rec & { readonly from: NodeId; readonly body: string }
+export type ReceivedMessage = Rec & { readonly from: NodeId; readonly body: string }
 
 /** A client, and a node that it observes. */
-export type Sight = Rec & { readonly seat: Seat; readonly node: NodeId }
+export type Observation = Rec & { readonly seat: GroupClient; readonly node: NodeId }
 
 export const CarryShape: RecordShape = {
   kind: 'record',
@@ -153,25 +153,28 @@ export const ReformShape: RecordShape = { kind: 'record', name: 'Reform', tag: t
 
 export const SpeakShape: RecordShape = { kind: 'record', name: 'Speak', tag: true, fields: [] }
 
-export const SeatShape: RecordShape = {
+export const GroupClientShape: RecordShape = {
   kind: 'record',
   name: 'Seat',
+  source: 'GroupClient',
   tag: false,
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'client', shape: { kind: 'int' } }],
 }
 
-export const SaidShape: RecordShape = {
+export const ReceivedMessageShape: RecordShape = {
   kind: 'record',
   name: 'Said',
+  source: 'ReceivedMessage',
   tag: false,
   fields: [{ name: 'from', shape: { kind: 'node' } }, { name: 'body', shape: { kind: 'text' } }],
 }
 
-export const SightShape: RecordShape = {
+export const ObservationShape: RecordShape = {
   kind: 'record',
   name: 'Sight',
+  source: 'Observation',
   tag: false,
-  fields: [{ name: 'seat', shape: SeatShape }, { name: 'node', shape: { kind: 'node' } }],
+  fields: [{ name: 'seat', shape: GroupClientShape }, { name: 'node', shape: { kind: 'node' } }],
 }
 
 const Client$ = maker<Client>('group', 'pid', 'membership')
@@ -185,9 +188,9 @@ const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const CpgMcast$ = maker<CpgMcast>('kind', 'client', 'body', 'size')
 const Address$ = maker<Address>('node', 'pid')
-const Seat$ = maker<Seat>('node', 'client')
-const Sight$ = maker<Sight>('seat', 'node')
-const Said$ = maker<Said>('from', 'body')
+const GroupClient$ = maker<GroupClient>('node', 'client')
+const Observation$ = maker<Observation>('seat', 'node')
+const ReceivedMessage$ = maker<ReceivedMessage>('from', 'body')
 
 export function joined(): SortedMap<number, Client> {
   return mapOf<number, Client>([[1, Client$({ group: 'g', pid: 7, membership: 'Joined' })]])
@@ -593,11 +596,11 @@ export interface GroupsConfig {}
 
 export interface GroupsState {
   /** The membership that was last reported to each client. */
-  readonly views: SortedMap<Seat, SortedSet<Address>>
+  readonly views: SortedMap<GroupClient, SortedSet<Address>>
   /** The messages that each client has received since it joined. */
-  readonly heard: SortedMap<Seat, List<Said>>
+  readonly heard: SortedMap<GroupClient, List<ReceivedMessage>>
   /** The messages that a node's client had received when it entered the observer's view. */
-  readonly old: SortedMap<Sight, List<Said>>
+  readonly old: SortedMap<Observation, List<ReceivedMessage>>
   readonly armed: SortedSet<Named>
 }
 
@@ -608,9 +611,9 @@ type GroupsWork = Work<GroupsConfig, GroupsState>
 /** The state before `start`. */
 function freshOfGroups(): GroupsState {
   return {
-    views: emptyMap<Seat, SortedSet<Address>>(),
-    heard: emptyMap<Seat, List<Said>>(),
-    old: emptyMap<Sight, List<Said>>(),
+    views: emptyMap<GroupClient, SortedSet<Address>>(),
+    heard: emptyMap<GroupClient, List<ReceivedMessage>>(),
+    old: emptyMap<Observation, List<ReceivedMessage>>(),
     armed: emptySet(),
   }
 }
@@ -639,26 +642,26 @@ function onCpgConfchg(x: GroupsWork, { clients, members, left, joined: joined2 }
   x.assert(0, 'disjoint', !left.items.some(l => has(members, Address$({ node: l.node, pid: l.pid }))))
   x.assert(1, 'included', joined2.items.every(j => has(members, Address$({ node: j.node, pid: j.pid }))))
   for (const c of clients.items) {
-    const seat = Seat$({ node, client: c })
+    const seat = GroupClient$({ node, client: c })
     const came = setOf<Address>(joined2.items.map(j2 => Address$({ node: j2.node, pid: j2.pid })))
     const went = setOf<Address>(left.items.map(l2 => Address$({ node: l2.node, pid: l2.pid })))
     const own = Address$({ node, pid: 7 })
     const before2 = has(came, own) ? null : get(state.views, seat)
     if (before2 === null) {
-      state.heard = x.wrote(2, put(state.heard, seat, List.of<Said>()))
+      state.heard = x.wrote(2, put(state.heard, seat, List.of<ReceivedMessage>()))
     } else {
       x.assert(3, 'explained', same(without(union(before2, came), went), members))
       x.assert(4, 'changed', !meets(came, before2) && subset(went, before2))
     }
     state.views = x.wrote(5, put(state.views, seat, members))
     if (x.asked(6, !has(members, own))) {
-      state.views = x.wrote(7, dropKeys(state.views, setOf<Seat>([seat])))
+      state.views = x.wrote(7, dropKeys(state.views, setOf<GroupClient>([seat])))
     }
     for (const j3 of joined2.items) {
-      const key = Sight$({ seat, node: j3.node })
+      const key = Observation$({ seat, node: j3.node })
       state.old = x.wrote(
         8,
-        put(state.old, key, get(state.heard, Seat$({ node: j3.node, client: 1 })) ?? List.of<Said>()),
+        put(state.old, key, get(state.heard, GroupClient$({ node: j3.node, client: 1 })) ?? List.of<ReceivedMessage>()),
       )
     }
   }
@@ -667,11 +670,11 @@ function onCpgConfchg(x: GroupsWork, { clients, members, left, joined: joined2 }
 function onCpgDeliver(x: GroupsWork, { clients, node: from2, parts }: CpgDeliver, node: NodeId): void {
   const { state } = x
   for (const c of clients.items) {
-    const seat = Seat$({ node, client: c })
+    const seat = GroupClient$({ node, client: c })
     x.assert(9, 'member', has(keysOf(state.views), seat))
     x.assert(10, 'fromMember', (get(state.views, seat) ?? emptySet<Address>()).items.some(m => m.node === from2))
-    const said = Said$({ from: from2, body: itemAt(parts, 0, '161:52') })
-    const mine = get(state.heard, seat) ?? List.of<Said>()
+    const said = ReceivedMessage$({ from: from2, body: itemAt(parts, 0, '161:52') })
+    const mine = get(state.heard, seat) ?? List.of<ReceivedMessage>()
     x.assert(11, 'once', !has(toSet(mine), said))
     x.assert(
       12,
@@ -681,8 +684,11 @@ function onCpgDeliver(x: GroupsWork, { clients, node: from2, parts }: CpgDeliver
           !toSet(mine).items.some(x2 => has(toSet(theirs), x2) && !has(toSet(before(theirs, said)), x2))
       ),
     )
-    const theirs2 = get(state.heard, Seat$({ node: from2, client: 1 })) ?? List.of<Said>()
-    const since = without(toSet(theirs2), toSet(get(state.old, Sight$({ seat, node: from2 })) ?? List.of<Said>()))
+    const theirs2 = get(state.heard, GroupClient$({ node: from2, client: 1 })) ?? List.of<ReceivedMessage>()
+    const since = without(
+      toSet(theirs2),
+      toSet(get(state.old, Observation$({ seat, node: from2 })) ?? List.of<ReceivedMessage>()),
+    )
     x.assert(
       13,
       'unbroken',
@@ -718,9 +724,21 @@ const sitesOfGroups: readonly Site[] = [
 
 const rulesOfGroups: Rules<GroupsConfig, GroupsState> = {
   state: [
-    { name: 'views', shape: { kind: 'map', key: SeatShape, of: { kind: 'set', of: AddressShape } }, durable: false },
-    { name: 'heard', shape: { kind: 'map', key: SeatShape, of: { kind: 'list', of: SaidShape } }, durable: false },
-    { name: 'old', shape: { kind: 'map', key: SightShape, of: { kind: 'list', of: SaidShape } }, durable: false },
+    {
+      name: 'views',
+      shape: { kind: 'map', key: GroupClientShape, of: { kind: 'set', of: AddressShape } },
+      durable: false,
+    },
+    {
+      name: 'heard',
+      shape: { kind: 'map', key: GroupClientShape, of: { kind: 'list', of: ReceivedMessageShape } },
+      durable: false,
+    },
+    {
+      name: 'old',
+      shape: { kind: 'map', key: ObservationShape, of: { kind: 'list', of: ReceivedMessageShape } },
+      durable: false,
+    },
   ],
   fresh: freshOfGroups,
   react: reactOfGroups,
@@ -836,3 +854,11 @@ export const Places: Machine<PlacesConfig, PlacesState> = {
   step: (context, state, input, watch) => takeStep(rulesOfPlaces, context, state, input, watch),
   quick: quickStep(rulesOfPlaces, copyOfPlaces),
 }
+
+// The serialised names, for programs that import them.
+export type Seat = GroupClient
+export const SeatShape = GroupClientShape
+export type Said = ReceivedMessage
+export const SaidShape = ReceivedMessageShape
+export type Sight = Observation
+export const SightShape = ObservationShape

@@ -19,12 +19,12 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
-  type CameAlong,
-  CameAlongShape,
-  type Cast,
-  CastShape,
-  type Heard,
-  HeardShape,
+  type FilterDeliver,
+  FilterDeliverShape,
+  type FilterSend,
+  FilterSendShape,
+  type FilterTransitional,
+  FilterTransitionalShape,
   type Quorum,
   QuorumShape,
   type RingInstalled,
@@ -132,8 +132,8 @@ const RingFormed$ = maker<RingFormed>('kind', 'ring', 'along', 'members', 'quora
 const QuorumFound$ = maker<QuorumFound>('kind', 'ring', 'members', 'quorate')
 const QuorumTold$ = maker<QuorumTold>('kind', 'ring', 'quorate')
 const Carry$ = maker<Carry>('kind', 'message')
-const Heard$ = maker<Heard>('kind', 'message', 'from', 'group')
-const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
+const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
+const FilterTransitional$ = maker<FilterTransitional>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
 
@@ -427,24 +427,24 @@ function copyOfPort(state: PortState): Open<PortState> {
 function reactOfPort(name: string): Reaction<PortWork> {
   return match<string, Reaction<PortWork>>(name)
     .with('start', () => () => {})
-    .with('Cast', () => (x, { body }) => onCast(x, body as Cast))
+    .with('Cast', () => (x, { body }) => onFilterSend(x, body as FilterSend))
     .with('Sequenced', () => (x, { body }) => onSequenced(x, body as Sequenced))
     .with('RingFormed', () => (x, { body }) => onRingFormed(x, body as RingFormed))
     .with('QuorumTold', () => (x, { body }) => onQuorumTold(x, body as QuorumTold))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onCast(x: PortWork, { message }: Cast): void {
+function onFilterSend(x: PortWork, { message }: FilterSend): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', message }), config.sequencer)
 }
 
 function onSequenced(x: PortWork, { message, from: from2 }: Sequenced): void {
-  x.emit(Heard$({ kind: 'Heard', message, from: from2, group: '' }))
+  x.emit(FilterDeliver$({ kind: 'Heard', message, from: from2, group: '' }))
 }
 
 function onRingFormed(x: PortWork, { ring, along, members, quorate: result }: RingFormed): void {
-  x.emit(CameAlong$({ kind: 'CameAlong', ring, members: along }))
+  x.emit(FilterTransitional$({ kind: 'CameAlong', ring, members: along }))
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring, members }))
   if (!x.asked(0, result !== null)) return x.refuse(0) // another node reports quorum
   if (result !== null) {
@@ -477,8 +477,8 @@ const rulesOfPort: Rules<PortConfig, PortState> = {
 
 /** A node's end of the connections. */
 export const Port: Machine<PortConfig, PortState, {
-  hears: Cast,
-  emits: Heard | CameAlong | RingInstalled | Quorum,
+  hears: FilterSend,
+  emits: FilterDeliver | FilterTransitional | RingInstalled | Quorum,
   messages: Sequenced | RingFormed | QuorumTold | Carry,
 }> = {
   kind: 'machine',
@@ -490,9 +490,9 @@ export const Port: Machine<PortConfig, PortState, {
   state: rulesOfPort.state,
   timers: [],
   receives: [SequencedShape, RingFormedShape, QuorumToldShape],
-  hears: [CastShape],
+  hears: [FilterSendShape],
   sends: [CarryShape],
-  emits: [HeardShape, CameAlongShape, RingInstalledShape, QuorumShape],
+  emits: [FilterDeliverShape, FilterTransitionalShape, RingInstalledShape, QuorumShape],
   sites: sitesOfPort,
   rules: rulesOfPort,
   configure: (self, given) => configure(settingsOfPort, self, given),

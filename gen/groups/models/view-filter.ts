@@ -20,22 +20,22 @@ import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
-  type CameAlong,
-  CameAlongShape,
-  type Cast,
-  CastShape,
+  type FilterDeliver,
+  FilterDeliverShape,
+  type FilterSend,
+  FilterSendShape,
+  type FilterTransitional,
+  FilterTransitionalShape,
   type Gone,
   GoneShape,
-  type Heard,
-  HeardShape,
   type Published,
   PublishedShape,
   type Quorum,
   QuorumShape,
+  type RejoinWithState,
+  RejoinWithStateShape,
   type Restarted,
   RestartedShape,
-  type Returns,
-  ReturnsShape,
   type RingInstalled,
   RingInstalledShape,
   type ToGroup,
@@ -141,16 +141,16 @@ export const BackShape: RecordShape = { kind: 'record', name: 'Back', tag: true,
 const Hello$ = maker<Wire>('kind', 'ring', 'highest')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Greeting$ = maker<Greeting>('ring', 'highest')
-const Heard$ = maker<Heard>('kind', 'message', 'from', 'group')
+const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
 const Group$ = maker<Wire>('kind', 'message')
 const Further$ = maker<Wire>('kind', 'group', 'message')
 const Ring$ = maker<Ring>('rep', 'seq')
-const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
+const FilterTransitional$ = maker<FilterTransitional>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
 const ToGroup$ = maker<ToGroup>('kind', 'body', 'group')
 const Restarted$ = maker<Restarted>('kind', 'group')
-const Returns$ = maker<Returns>('kind', 'known', 'group')
+const RejoinWithState$ = maker<RejoinWithState>('kind', 'known', 'group')
 const power$ = maker<Named>('kind')
 
 export interface RingsConfig {
@@ -204,7 +204,7 @@ function reactOfRings(name: string): Reaction<RingsWork> {
     .with('start', () => () => {})
     .with('Installed', () => (x, { body }) => onInstalled(x, body as Installed))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
-    .with('Cast', () => (x, { body }) => onCast(x, body as Cast))
+    .with('Cast', () => (x, { body }) => onFilterSend(x, body as FilterSend))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -228,14 +228,14 @@ function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
     }
   } else if (payload.kind === 'Group') {
     const { message } = payload
-    x.emit(Heard$({ kind: 'Heard', message, from: peer, group: '' }))
+    x.emit(FilterDeliver$({ kind: 'Heard', message, from: peer, group: '' }))
   } else {
     const { group, message: message2 } = payload
-    x.emit(Heard$({ kind: 'Heard', message: message2, from: peer, group }))
+    x.emit(FilterDeliver$({ kind: 'Heard', message: message2, from: peer, group }))
   }
 }
 
-function onCast(x: RingsWork, { message, group }: Cast): void {
+function onFilterSend(x: RingsWork, { message, group }: FilterSend): void {
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: group === '' ? Group$({ kind: 'Group', message }) : Further$({ kind: 'Further', group, message }),
@@ -254,7 +254,7 @@ function install(x: RingsWork): void {
   state.hellos = x.wrote(0, emptyMap<NodeId, Greeting>())
   state.highest = x.wrote(1, ring.seq)
   state.current = x.wrote(2, ring)
-  x.emit(CameAlong$({ kind: 'CameAlong', ring, members: along }))
+  x.emit(FilterTransitional$({ kind: 'CameAlong', ring, members: along }))
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring, members: state.gathered }))
   state.met = x.wrote(3, state.met || size(state.gathered) >= config.all)
   x.emit(Quorum$({ kind: 'Quorum', ring, quorate: state.met && size(state.gathered) >= config.enough }))
@@ -300,8 +300,8 @@ const rulesOfRings: Rules<RingsConfig, RingsState> = {
  * result based on the number of nodes.
  */
 export const Rings: Machine<RingsConfig, RingsState, {
-  hears: Installed | Deliver | Cast,
-  emits: CameAlong | RingInstalled | Quorum | Multicast | Heard,
+  hears: Installed | Deliver | FilterSend,
+  emits: FilterTransitional | RingInstalled | Quorum | Multicast | FilterDeliver,
   messages: never,
 }> = {
   kind: 'machine',
@@ -313,9 +313,9 @@ export const Rings: Machine<RingsConfig, RingsState, {
   state: rulesOfRings.state,
   timers: [],
   receives: [],
-  hears: [InstalledShape, DeliverShape, CastShape],
+  hears: [InstalledShape, DeliverShape, FilterSendShape],
   sends: [],
-  emits: [CameAlongShape, RingInstalledShape, QuorumShape, MulticastShape, HeardShape],
+  emits: [FilterTransitionalShape, RingInstalledShape, QuorumShape, MulticastShape, FilterDeliverShape],
   sites: sitesOfRings,
   rules: rulesOfRings,
   configure: (self, given) => configure(settingsOfRings, self, given),
@@ -468,7 +468,7 @@ function onBack(x: KeeperWork): void {
   const view = state.kept
   if (view !== null) {
     state.out = x.wrote(5, false)
-    x.emit(Returns$({ kind: 'Returns', known: view, group: '' }))
+    x.emit(RejoinWithState$({ kind: 'Returns', known: view, group: '' }))
   } else {}
 }
 
@@ -508,7 +508,7 @@ const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
 
 export const Keeper: Machine<KeeperConfig, KeeperState, {
   hears: Gone | Published | Back | Reset,
-  emits: Returns | Restarted,
+  emits: RejoinWithState | Restarted,
   messages: never,
 }> = {
   kind: 'machine',
@@ -522,7 +522,7 @@ export const Keeper: Machine<KeeperConfig, KeeperState, {
   receives: [],
   hears: [GoneShape, PublishedShape, BackShape, ResetShape],
   sends: [],
-  emits: [ReturnsShape, RestartedShape],
+  emits: [RejoinWithStateShape, RestartedShape],
   sites: sitesOfKeeper,
   rules: rulesOfKeeper,
   configure: (self, given) => configure(settingsOfKeeper, self, given),
@@ -573,7 +573,7 @@ function onStart(x: SurvivorWork): void {
   if (view === null) {
     x.emit(Restarted$({ kind: 'Restarted', group: '' }))
   } else {
-    x.emit(Returns$({ kind: 'Returns', known: view, group: '' }))
+    x.emit(RejoinWithState$({ kind: 'Returns', known: view, group: '' }))
   }
 }
 
@@ -616,7 +616,7 @@ const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
 /** A process that survives a crash of its node, and rejoins with its state when the node restarts. */
 export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   hears: Published | Reset,
-  emits: Restarted | Returns,
+  emits: Restarted | RejoinWithState,
   messages: never,
 }> = {
   kind: 'machine',
@@ -630,7 +630,7 @@ export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   receives: [],
   hears: [PublishedShape, ResetShape],
   sends: [],
-  emits: [RestartedShape, ReturnsShape],
+  emits: [RestartedShape, RejoinWithStateShape],
   sites: sitesOfSurvivor,
   rules: rulesOfSurvivor,
   configure: (self, given) => configure(settingsOfSurvivor, self, given),

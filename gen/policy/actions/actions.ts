@@ -7,17 +7,17 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import type { Cause } from '../../policy/actions/causes.ts'
 import {
   type Action,
-  type Bond,
-  type End,
-  type Event,
-  type Key,
+  type ActionKey,
+  type ActionRelation,
+  type NodeActionKey,
   type Ordering,
+  type OrderingEnd,
+  type OrderingFlag,
   type Resource,
+  type SchedulerState,
+  SchedulerStateShape,
   type Task,
   TaskShape,
-  type Tie,
-  WorkShape,
-  type Work_,
   noIndices,
   unpromoted,
 } from '../../policy/state.ts'
@@ -32,16 +32,17 @@ const file = 'spec/policy/actions/actions.mu'
 const { int, itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
 /** The updated scheduler state, and the action that was found or created. */
-export type Made = Rec & { readonly work: Work_; readonly action: number }
+export type ActionResult = Rec & { readonly work: SchedulerState; readonly action: number }
 
 /** The resource and task at one end of an ordering. */
 export type Subject = Rec & { readonly resource: number | null; readonly task: Task }
 
-export const MadeShape: RecordShape = {
+export const ActionResultShape: RecordShape = {
   kind: 'record',
   name: 'Made',
+  source: 'ActionResult',
   tag: false,
-  fields: [{ name: 'work', shape: WorkShape }, { name: 'action', shape: { kind: 'int' } }],
+  fields: [{ name: 'work', shape: SchedulerStateShape }, { name: 'action', shape: { kind: 'int' } }],
 }
 
 export const SubjectShape: RecordShape = {
@@ -51,8 +52,8 @@ export const SubjectShape: RecordShape = {
   fields: [{ name: 'resource', shape: { kind: 'option', of: { kind: 'int' } } }, { name: 'task', shape: TaskShape }],
 }
 
-const Key$ = maker<Key>('task', 'interval', 'about', 'moment')
-const Made$ = maker<Made>('work', 'action')
+const ActionKey$ = maker<ActionKey>('task', 'interval', 'about', 'moment')
+const ActionResult$ = maker<ActionResult>('work', 'action')
 const Action$ = maker<Action>(
   'resource',
   'key',
@@ -72,51 +73,51 @@ const Action$ = maker<Action>(
   'occasion',
   'reason',
 )
-const Event$ = maker<Event>('host', 'key')
+const NodeActionKey$ = maker<NodeActionKey>('host', 'key')
 const Unstoppable$ = maker<Cause>('kind')
 const QuorumFrozen$ = maker<Cause>('kind')
 const NoQuorum$ = maker<Cause>('kind')
 const GuestUnclean$ = maker<Cause>('kind')
 const Unclean$ = maker<Cause>('kind')
-const Tie$ = maker<Tie>('first', 'next', 'bonds')
+const ActionRelation$ = maker<ActionRelation>('first', 'next', 'bonds')
 const Ordering$ = maker<Ordering>('first', 'next', 'bonds')
-const Any$ = maker<End>('kind', 'resource', 'key')
+const ByKey$ = maker<OrderingEnd>('kind', 'resource', 'key')
 const Subject$ = maker<Subject>('resource', 'task')
 
-const Bond$After$Unmigrated = setOf<Bond>(['After', 'Unmigrated'])
-const Bond$After = setOf<Bond>(['After'])
+const Bond$After$Unmigrated = setOf<OrderingFlag>(['After', 'Unmigrated'])
+const Bond$After = setOf<OrderingFlag>(['After'])
 
 /** The tasks whose keys are precomputed, because they are looked up often. */
 export const frequent: SortedSet<Task> = setOf<Task>(
   ['Monitor', 'Start', 'Running', 'Stop', 'Stopped', 'Promote', 'Promoted', 'Demote', 'Demoted', 'Reload'],
 )
 
-export const plainKeys: SortedMap<Task, Key> = mapOf<Task, Key>(
-  frequent.items.map(task => [task, Key$({ task, interval: 0, about: null, moment: '' })] as const),
+export const plainKeys: SortedMap<Task, ActionKey> = mapOf<Task, ActionKey>(
+  frequent.items.map(task => [task, ActionKey$({ task, interval: 0, about: null, moment: '' })] as const),
 )
 
-export function matchesKey(action: Action, key: Key, node: number | null): boolean {
+export function matchesKey(action: Action, key: ActionKey, node: number | null): boolean {
   return action.key.task === key.task && (node === null || action.host === node) && same(action.key, key)
 }
 
 /** The key of a task that does not recur. */
-export function taskKey(task: Task): Key {
+export function taskKey(task: Task): ActionKey {
   return get(plainKeys, task) ?? alter(valueAt(plainKeys, 'Monitor', '23:61'), { task })
 }
 
-export function monitorKey(interval: number): Key {
-  return Key$({ task: 'Monitor', interval, about: null, moment: '' })
+export function monitorKey(interval: number): ActionKey {
+  return ActionKey$({ task: 'Monitor', interval, about: null, moment: '' })
 }
 
 /** The actions of a resource with this key, oldest first. A `node` of None matches any node. */
-export function findActions(work: Work_, r: number, key: Key, node: number | null): List<number> {
+export function findActions(work: SchedulerState, r: number, key: ActionKey, node: number | null): List<number> {
   return new List<number>(
     itemAt(work.acts, r, '29:15').items.filter(a => matchesKey(itemAt(work.actions, a, '29:56'), key, node)),
   )
 }
 
 /** The newest action of a resource with this task. A `node` of None matches any node. */
-export function latestAction(work: Work_, r: number, task: Task, node: number | null): number | null {
+export function latestAction(work: SchedulerState, r: number, task: Task, node: number | null): number | null {
   const all = itemAt(work.acts, r, '33:13')
   let at2: number = size(all) - 1
   const limit = size(all)
@@ -136,7 +137,13 @@ export function matchesTask(action: Action, task: Task, node: number | null): bo
  * Finds or creates the action of a resource with this key on a node. It becomes required as soon as one caller does not pass
  * `optional`, except that non-recurring actions of an unmanaged resource are optional.
  */
-export function ensureAction(given2: Work_, r: number, key: Key, node: number | null, optional: boolean): Made {
+export function ensureAction(
+  given2: SchedulerState,
+  r: number,
+  key: ActionKey,
+  node: number | null,
+  optional: boolean,
+): ActionResult {
   const same2 = new List<number>(
     itemAt(given2.acts, r, '49:14').items.filter(
       a => matchesKey(
@@ -146,7 +153,7 @@ export function ensureAction(given2: Work_, r: number, key: Key, node: number | 
       )
     ),
   )
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   let a2: number = first(same2) ?? size(given2.actions)
   if (a2 === size(given2.actions)) {
     work = appendAction(work, r, key, node, optional)
@@ -166,11 +173,17 @@ export function ensureAction(given2: Work_, r: number, key: Key, node: number | 
       actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '64:5'), { optional: false }), '64:5'),
     })
   }
-  return Made$({ work: updateRunnable(work, a2), action: a2 })
+  return ActionResult$({ work: updateRunnable(work, a2), action: a2 })
 }
 
 /** Appends a new action, without looking for an existing one. */
-export function appendAction(given2: Work_, r: number | null, key: Key, node: number | null, optional: boolean): Work_ {
+export function appendAction(
+  given2: SchedulerState,
+  r: number | null,
+  key: ActionKey,
+  node: number | null,
+  optional: boolean,
+): SchedulerState {
   const a = size(given2.actions)
   const action = Action$({
     resource: r,
@@ -193,7 +206,7 @@ export function appendAction(given2: Work_, r: number | null, key: Key, node: nu
     occasion: null,
     reason: null,
   })
-  let work: Work_ = alter(given2, {
+  let work: SchedulerState = alter(given2, {
     actions: append(given2.actions, action),
     before: append(given2.before, noIndices),
     after: append(given2.after, noIndices),
@@ -201,7 +214,7 @@ export function appendAction(given2: Work_, r: number | null, key: Key, node: nu
   if (r !== null) {
     work = alter(work, { acts: replaceAt(work.acts, r, append(itemAt(work.acts, r, '100:58'), a), '100:20') })
   } else {
-    const key2 = Event$({ host: node, key })
+    const key2 = NodeActionKey$({ host: node, key })
     work = alter(work, { events: put(work.events, key2, a) })
   }
   return work
@@ -211,8 +224,8 @@ export function appendAction(given2: Work_, r: number | null, key: Key, node: nu
  * Updates whether an action is runnable, from its node's state and from quorum. A node on which a managed resource must be
  * stopped but which is unreachable is marked for fencing.
  */
-export function updateRunnable(work: Work_, a: number): Work_ {
-  let work2: Work_ = work
+export function updateRunnable(work: SchedulerState, a: number): SchedulerState {
+  let work2: SchedulerState = work
   const action = itemAt(work2.actions, a, '109:16')
   const r = action.resource ?? 0
   if (action.pseudo || action.task === 'ClearHistory') {
@@ -256,8 +269,8 @@ export function updateRunnable(work: Work_, a: number): Work_ {
 }
 
 /** Applies no-quorum-policy to an action that requires quorum or fencing. */
-export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
-  let work2: Work_ = work
+export function applyQuorumPolicy(work: SchedulerState, a: number, r: number): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, r, '137:18')
   const options = work2.options
   const hasPromotableRole = resource.role >= unpromoted
@@ -307,16 +320,22 @@ export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
 }
 
 /** Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node. */
-export function active(work: Work_, resource: Resource): boolean {
+export function active(work: SchedulerState, resource: Resource): boolean {
   return resource.active.items.some(
     h => itemAt(work.hosts, h, '159:32').unclean || itemAt(work.hosts, h, '159:57').online || !resource.managed
   )
 }
 
 /** Finds or creates a pseudo-action of a group, clone or bundle. */
-export function ensurePseudoAction(given2: Work_, r: number, task: Task, optional: boolean, runnable: boolean): Made {
+export function ensurePseudoAction(
+  given2: SchedulerState,
+  r: number,
+  task: Task,
+  optional: boolean,
+  runnable: boolean,
+): ActionResult {
   const made = ensureAction(given2, r, taskKey(task), null, optional)
-  let work: Work_ = made.work
+  let work: SchedulerState = made.work
   const key = made.action
   work = alter(work, {
     actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '165:3'), { pseudo: true }), '165:3'),
@@ -327,30 +346,30 @@ export function ensurePseudoAction(given2: Work_, r: number, task: Task, optiona
       actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '166:17'), { runnable: true }), '166:17'),
     })
   }
-  return Made$({ work, action: made.action })
+  return ActionResult$({ work, action: made.action })
 }
 
-export function findNodeAction(work: Work_, key: Key, node: number | null): number | null {
-  return get(work.events, Event$({ host: node, key }))
+export function findNodeAction(work: SchedulerState, key: ActionKey, node: number | null): number | null {
+  return get(work.events, NodeActionKey$({ host: node, key }))
 }
 
 /** Finds or creates a node's load_stopped pseudo-action, which is always required. */
-export function ensureLoadStopped(given2: Work_, h: number): Made {
+export function ensureLoadStopped(given2: SchedulerState, h: number): ActionResult {
   const known = findNodeAction(given2, taskKey('Unloaded'), h)
   const a = known ?? size(given2.actions)
   if (known !== null) {
-    return Made$({ work: given2, action: a })
+    return ActionResult$({ work: given2, action: a })
   }
-  let work: Work_ = appendAction(given2, null, taskKey('Unloaded'), h, false)
+  let work: SchedulerState = appendAction(given2, null, taskKey('Unloaded'), h, false)
   work = alter(work, {
     actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '179:3'), { pseudo: true }), '179:3'),
   })
-  return Made$({ work, action: a })
+  return ActionResult$({ work, action: a })
 }
 
 /** Finds or creates the fencing action of a node. It is required if the node can be fenced. */
-export function ensureFencing(given2: Work_, h: number): Made {
-  let work: Work_ = given2
+export function ensureFencing(given2: SchedulerState, h: number): ActionResult {
+  let work: SchedulerState = given2
   const known = findNodeAction(work, taskKey('Fence'), h)
   const a = known ?? size(work.actions)
   if (known === null) {
@@ -371,12 +390,12 @@ export function ensureFencing(given2: Work_, h: number): Made {
       actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '192:26'), { optional: false }), '192:26'),
     })
   }
-  return Made$({ work, action: a })
+  return ActionResult$({ work, action: a })
 }
 
 /** Sets the reason of an action, replacing any earlier one. */
-export function setReason(made: Made, cause: Cause): Work_ {
-  let work: Work_ = made.work
+export function setReason(made: ActionResult, cause: Cause): SchedulerState {
+  let work: SchedulerState = made.work
   const key = made.action
   work = alter(work, {
     actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '199:3'), { reason: cause }), '199:3'),
@@ -385,7 +404,12 @@ export function setReason(made: Made, cause: Cause): Work_ {
 }
 
 /** Adds an ordering relation between two actions, unless they already have one with any of these flags. */
-export function relate(given2: Work_, first2: number, next: number, orderFlags: SortedSet<Bond>): Work_ {
+export function relate(
+  given2: SchedulerState,
+  first2: number,
+  next: number,
+  orderFlags: SortedSet<OrderingFlag>,
+): SchedulerState {
   const fewer = size(itemAt(given2.after, first2, '208:23')) < size(itemAt(given2.before, next, '208:50'))
     ? itemAt(given2.after, first2, '208:75')
     : itemAt(given2.before, next, '208:99')
@@ -403,7 +427,7 @@ export function relate(given2: Work_, first2: number, next: number, orderFlags: 
   after = replaceAt(after, first2, append(itemAt(after, first2, '219:26'), t2), '219:3')
   before2 = replaceAt(before2, next, append(itemAt(before2, next, '220:26'), t2), '220:3')
   return alter(given2, {
-    ties: append(given2.ties, Tie$({ first: first2, next, bonds: orderFlags })),
+    ties: append(given2.ties, ActionRelation$({ first: first2, next, bonds: orderFlags })),
     after,
     before: before2,
   })
@@ -412,7 +436,12 @@ export function relate(given2: Work_, first2: number, next: number, orderFlags: 
 /**
  * Records an ordering for later expansion. If the second resource can migrate, matching orderings for its migration are added.
  */
-export function addOrdering(given2: Work_, first2: End, next: End, orderFlags: SortedSet<Bond>): Work_ {
+export function addOrdering(
+  given2: SchedulerState,
+  first2: OrderingEnd,
+  next: OrderingEnd,
+  orderFlags: SortedSet<OrderingFlag>,
+): SchedulerState {
   return nested(
     () => {
       if (size(orderFlags) === 0) {
@@ -446,19 +475,19 @@ export function addOrdering(given2: Work_, first2: End, next: End, orderFlags: S
 
 /** Orders `task` of resource `r` before task `next` of resource `s`. */
 export function orderTasks(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   task: Task,
   s: number,
   next: Task,
-  orderFlags: SortedSet<Bond>,
-): Work_ {
+  orderFlags: SortedSet<OrderingFlag>,
+): SchedulerState {
   return nested(
     () => {
       return addOrdering(
         work,
-        Any$({ kind: 'Any', resource: r, key: taskKey(task) }),
-        Any$({ kind: 'Any', resource: s, key: taskKey(next) }),
+        ByKey$({ kind: 'Any', resource: r, key: taskKey(task) }),
+        ByKey$({ kind: 'Any', resource: s, key: taskKey(next) }),
         orderFlags,
       )
     },
@@ -466,7 +495,7 @@ export function orderTasks(
   )
 }
 
-export function subject(work: Work_, end: End): Subject {
+export function subject(work: SchedulerState, end: OrderingEnd): Subject {
   if (end.kind === 'Done') {
     const { action: a } = end
     return Subject$({
@@ -479,7 +508,7 @@ export function subject(work: Work_, end: End): Subject {
 }
 
 /** Whether `s` is an ancestor of `r`. */
-export function hasAncestor(work: Work_, r: number, s: number): boolean {
+export function hasAncestor(work: SchedulerState, r: number, s: number): boolean {
   return nested(
     () => {
       const p = itemAt(work.resources, r, '269:68').parent
@@ -491,7 +520,7 @@ export function hasAncestor(work: Work_, r: number, s: number): boolean {
 }
 
 /** Extends an ordering of starts or stops to the migrate_to and migrate_from actions that may replace them. */
-export function orderMigrations(work: Work_, r: number, task: Task, s: number, next: Task): Work_ {
+export function orderMigrations(work: SchedulerState, r: number, task: Task, s: number, next: Task): SchedulerState {
   return nested(
     () => {
       const firstMigrates = itemAt(work.resources, r, '276:23').migratable
@@ -514,3 +543,7 @@ export function orderMigrations(work: Work_, r: number, task: Task, s: number, n
     '275:1',
   )
 }
+
+// The serialised names, for programs that import them.
+export type Made = ActionResult
+export const MadeShape = ActionResultShape

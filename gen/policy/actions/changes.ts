@@ -8,7 +8,7 @@ import { addOrdering, ensureAction, monitorKey, orderTasks, setReason, taskKey }
 import type { Cause } from '../../policy/actions/causes.ts'
 import { cancelMonitor, cancellationOf, enabled } from '../../policy/actions/recurring.ts'
 import { requireUnfencing } from '../../policy/actions/unfencing.ts'
-import type { Change, History, Outcome, ResourceEntry } from '../../policy/cib.ts'
+import type { History, OpHistoryEntry, ParameterChange, ResourceEntry } from '../../policy/cib.ts'
 import {
   effectiveExitCode,
   showsHealthy,
@@ -18,10 +18,17 @@ import {
   taskStart,
   taskStop,
 } from '../../policy/ocf.ts'
-import { type Bond, type End, type Resource, type Work_, allNamed, available } from '../../policy/state.ts'
+import {
+  type OrderingEnd,
+  type OrderingFlag,
+  type Resource,
+  type SchedulerState,
+  allNamed,
+  available,
+} from '../../policy/state.ts'
 import { failureTimeoutOf, unexpiredFailCount } from '../../policy/unpack/failures.ts'
 import { isCancelled, lastStartIndex } from '../../policy/unpack/history.ts'
-import { type Reading_, expiryOf } from '../../policy/unpack/operations.ts'
+import { type HistoryReplay, expiryOf } from '../../policy/unpack/operations.ts'
 
 /**
  * Compares operation history with the current configuration. A changed agent or parameter causes a restart or a reload
@@ -39,7 +46,7 @@ export type Match = 'Missing' | 'Equal' | 'Other'
  * The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`secure`), which omits private
  * parameters.
  */
-export type Digests = Rec & { readonly all: Match; readonly restart: Match; readonly open: Match }
+export type Digests = Rec & { readonly all: Match; readonly restart: Match; /** secure */ readonly open: Match }
 
 export const MatchShape: EnumShape = {
   kind: 'enum',
@@ -54,23 +61,23 @@ export const DigestsShape: RecordShape = {
   fields: [
     { name: 'all', shape: MatchShape },
     { name: 'restart', shape: MatchShape },
-    { name: 'open', shape: MatchShape },
+    { name: 'open', source: 'secure', shape: MatchShape },
   ],
 }
 
-const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
-const Any$ = maker<End>('kind', 'resource', 'key')
-const Done$ = maker<End>('kind', 'action')
+const HistoryReplay$ = maker<HistoryReplay>('work', 'r', 'h', 'remedy', 'failure')
+const ByKey$ = maker<OrderingEnd>('kind', 'resource', 'key')
+const OneAction$ = maker<OrderingEnd>('kind', 'action')
 const DeviceChanged$ = maker<Cause>('kind', 'reload')
-const Redefined$ = maker<Cause>('kind')
+const DefinitionChanged$ = maker<Cause>('kind')
 
-const Bond$After = setOf<Bond>(['After'])
-const Bond$After$Cancels = setOf<Bond>(['After', 'Cancels'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$After$Cancels = setOf<OrderingFlag>(['After', 'Cancels'])
 
 /**
  * Classifies a change; `Secret`: only private parameters differ. With `own`, the operation has its own parameters, so it cannot reload.
  */
-export function changeOf(digests: Digests, own: boolean): Change {
+export function changeOf(digests: Digests, own: boolean): ParameterChange {
   if (digests.restart !== 'Other' && digests.all === 'Equal') {
     return 'Same'
   }
@@ -87,8 +94,8 @@ export function changeOf(digests: Digests, own: boolean): Change {
 }
 
 /** Checks the history on every node that is available or in maintenance. */
-export function handleDefinitionChanges(work: Work_): Work_ {
-  let work2: Work_ = work
+export function handleDefinitionChanges(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const h of indices(work2.cib.nodes).items) {
     const p = itemAt(work2.cib.nodes, h, '33:8').peer
     matched: {
@@ -131,8 +138,8 @@ export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
  * Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
  * resource with a changed agent is restarted. The operations since the last start are then checked one by one.
  */
-export function checkHistory(work: Work_, r: number, h: number, history: History): Work_ {
-  let work2: Work_ = work
+export function checkHistory(work: SchedulerState, r: number, h: number, history: History): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, r, '60:18')
   if (resource.removed) {
     work2 = resource.parent === null ? scheduleHistoryDeletion(work2, r, h) : work2
@@ -182,7 +189,7 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
 }
 
 /** Schedules the deletion of a resource's history on a node, after its stop and before its start. */
-export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Work_ {
+export function scheduleHistoryDeletion(given2: SchedulerState, r: number, h: number): SchedulerState {
   if (itemAt(given2.resources, r, '99:6').failed ||
     itemAt(given2.hosts, h, '99:35').unclean ||
     !itemAt(given2.hosts, h, '99:65').online) {
@@ -196,7 +203,7 @@ export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Wo
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
  * parameters are handled by `handleParameterChange`.
  */
-export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Work_ {
+export function checkEntry(given2: SchedulerState, r: number, h: number, o: OpHistoryEntry): SchedulerState {
   const resource = itemAt(given2.resources, r, '109:18')
   const repeats = o.interval > 0
   if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '111:43').maintenance)) {
@@ -212,7 +219,7 @@ export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Wor
   }
   const expired = repeats &&
     effectiveExitCode(o.code) !== o.expected &&
-    expiryOf(Reading$({ work: given2, r, h, remedy: 'ignore', failure: null }), o).over
+    expiryOf(HistoryReplay$({ work: given2, r, h, remedy: 'ignore', failure: null }), o).over
   if (!expired && (o.parameters === 'Same' || o.parameters === 'Secret')) {
     return given2
   }
@@ -222,26 +229,26 @@ export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Wor
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
  */
-export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
+export function clearFailCountIfAny(work: SchedulerState, r: number, h: number): SchedulerState {
   return unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count === 0
     ? work
     : ensureAction(work, r, taskKey('ClearFailures'), h, false).work
 }
 
 /** Cancels a recurring monitor, after any stop of its resource. */
-export function cancelAfterStop(given2: Work_, r: number, h: number, interval: number): Work_ {
+export function cancelAfterStop(given2: SchedulerState, r: number, h: number, interval: number): SchedulerState {
   const work = cancelMonitor(given2, r, interval, h)
   return addOrdering(
     work,
-    Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
-    Done$({ kind: 'Done', action: cancellationOf(work, r, interval, h) }),
+    ByKey$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
+    OneAction$({ kind: 'Done', action: cancellationOf(work, r, interval, h) }),
     Bond$After,
   )
 }
 
 /** Schedules clearing of the fail counts of orphaned resources. */
-export function clearOrphanFailCounts(work: Work_): Work_ {
-  let work2: Work_ = work
+export function clearOrphanFailCounts(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   if (!work2.options.stopRemoved) {
     return work2
   }
@@ -253,8 +260,8 @@ export function clearOrphanFailCounts(work: Work_): Work_ {
           const made = ensureAction(work2, r, taskKey('ClearFailures'), h, false)
           work2 = addOrdering(
             made.work,
-            Done$({ kind: 'Done', action: made.action }),
-            Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
+            OneAction$({ kind: 'Done', action: made.action }),
+            ByKey$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
             Bond$After,
           )
         }
@@ -267,10 +274,10 @@ export function clearOrphanFailCounts(work: Work_): Work_ {
 /**
  * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded or restarted.
  */
-export function handleParameterChange(given2: Work_, r: number, h: number, o: Outcome): Work_ {
+export function handleParameterChange(given2: SchedulerState, r: number, h: number, o: OpHistoryEntry): SchedulerState {
   if (o.interval > 0) {
     const made = ensureAction(given2, r, monitorKey(o.interval), h, true)
-    let work: Work_ = made.work
+    let work: SchedulerState = made.work
     const key = made.action
     work = alter(work, {
       actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '166:5'), { anew: true }), '166:5'),
@@ -281,20 +288,20 @@ export function handleParameterChange(given2: Work_, r: number, h: number, o: Ou
 }
 
 /** A changed fence device also causes unfencing. */
-export function reloadOrRestart(given2: Work_, r: number, h: number, change: Change): Work_ {
+export function reloadOrRestart(given2: SchedulerState, r: number, h: number, change: ParameterChange): SchedulerState {
   const reloads = change === 'Reloadable'
   const work = itemAt(given2.resources, r, '175:17').device
     ? requireUnfencing(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
     ? scheduleReload(work, r, h)
-    : setReason(ensureAction(work, r, taskKey('Start'), null, false), Redefined$({ kind: 'Redefined' }))
+    : setReason(ensureAction(work, r, taskKey('Start'), null, false), DefinitionChanged$({ kind: 'Redefined' }))
 }
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
  */
-export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
+export function scheduleReload(given2: SchedulerState, r: number, h: number): SchedulerState {
   const resource = itemAt(given2.resources, r, '183:18')
   if (!resource.managed || resource.failed) {
     return given2
@@ -306,13 +313,13 @@ export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
   const orderFlags = Bond$After$Cancels
   return addOrdering(
     addOrdering(
-      setReason(made, Redefined$({ kind: 'Redefined' })),
-      Done$({ kind: 'Done', action: made.action }),
-      Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
+      setReason(made, DefinitionChanged$({ kind: 'Redefined' })),
+      OneAction$({ kind: 'Done', action: made.action }),
+      ByKey$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
       orderFlags,
     ),
-    Done$({ kind: 'Done', action: made.action }),
-    Any$({ kind: 'Any', resource: r, key: taskKey('Demote') }),
+    OneAction$({ kind: 'Done', action: made.action }),
+    ByKey$({ kind: 'Any', resource: r, key: taskKey('Demote') }),
     orderFlags,
   )
 }

@@ -8,7 +8,7 @@ import { ensurePseudoAction } from '../../policy/actions/actions.ts'
 import { addNotifyPseudoActions, orderNotifications } from '../../policy/actions/notifications.ts'
 import { schedulePrimitive } from '../../policy/actions/primitives.ts'
 import { infinity } from '../../policy/scores.ts'
-import type { Action, Task, Work_ } from '../../policy/state.ts'
+import type { Action, SchedulerState, Task } from '../../policy/state.ts'
 import { cloneIn, instancesIn } from '../../policy/unpack/replicas.ts'
 
 /**
@@ -21,7 +21,7 @@ const file = 'spec/policy/actions/collectives.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
 /** A summary of the required actions of a collective's instances. `runs` means that one is currently active. */
-export type Doings = Rec & {
+export type ActionSummary = Rec & {
   readonly starts: boolean
   readonly stops: boolean
   readonly restarts: boolean
@@ -30,9 +30,10 @@ export type Doings = Rec & {
   readonly demotes: boolean
 }
 
-export const DoingsShape: RecordShape = {
+export const ActionSummaryShape: RecordShape = {
   kind: 'record',
   name: 'Doings',
+  source: 'ActionSummary',
   tag: false,
   fields: [
     { name: 'starts', shape: { kind: 'bool' } },
@@ -44,20 +45,20 @@ export const DoingsShape: RecordShape = {
   ],
 }
 
-const Doings$ = maker<Doings>('starts', 'stops', 'restarts', 'runs', 'promotes', 'demotes')
+const ActionSummary$ = maker<ActionSummary>('starts', 'stops', 'restarts', 'runs', 'promotes', 'demotes')
 
-export function scheduleActions(work: Work_): Work_ {
-  let work2: Work_ = work
+export function scheduleActions(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const r of work2.top.items) {
     work2 = scheduleResource(work2, r)
   }
   return work2
 }
 
-export function scheduleResource(work: Work_, r: number): Work_ {
+export function scheduleResource(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       const resource = itemAt(work2.resources, r, '17:18')
       if (resource.sort === 'Primitive') {
         work2 = schedulePrimitive(work2, r)
@@ -77,8 +78,8 @@ export function scheduleResource(work: Work_, r: number): Work_ {
   )
 }
 
-export function scheduleGroup(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function scheduleGroup(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   for (const task of List.of<Task>('Start', 'Running', 'Stop', 'Stopped').items) {
     work2 = ensurePseudoAction(work2, r, task, true, true).work
   }
@@ -90,10 +91,10 @@ export function scheduleGroup(work: Work_, r: number): Work_ {
   return work2
 }
 
-export function scheduleBundle(work: Work_, r: number): Work_ {
+export function scheduleBundle(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       for (const p of itemAt(work2.resources, r, '42:12').replicas.items) {
         for (const part of List.of<number | null>(p.address, p.container, p.connection).items) {
           if (part !== null) {
@@ -129,14 +130,14 @@ export function scheduleBundle(work: Work_, r: number): Work_ {
   )
 }
 
-export function actionSummary(work: Work_, r: number): Doings {
+export function actionSummary(work: SchedulerState, r: number): ActionSummary {
   return nested(
     () => {
       if (size(itemAt(work.resources, r, '71:6').members) === 0) {
         return primitiveSummary(work, r)
       }
-      const all = new List<Doings>(instancesIn(work, r).items.map(m => actionSummary(work, m)))
-      return Doings$({
+      const all = new List<ActionSummary>(instancesIn(work, r).items.map(m => actionSummary(work, m)))
+      return ActionSummary$({
         starts: all.items.some(d => d.starts),
         stops: all.items.some(d2 => d2.stops),
         restarts: all.items.some(d3 => d3.restarts),
@@ -149,7 +150,7 @@ export function actionSummary(work: Work_, r: number): Doings {
   )
 }
 
-export function primitiveSummary(work: Work_, r: number): Doings {
+export function primitiveSummary(work: SchedulerState, r: number): ActionSummary {
   const needed = new List<Action>(
     itemAt(work.acts, r, '84:42').items.filter(a => !itemAt(work.actions, a, '84:76').optional).map(
       a => itemAt(work.actions, a, '84:17')
@@ -157,7 +158,7 @@ export function primitiveSummary(work: Work_, r: number): Doings {
   )
   const starts = needed.items.some(a2 => a2.task === 'Start' && a2.runnable)
   const stops = needed.items.some(a3 => a3.task === 'Stop' && (a3.runnable || a3.pseudo))
-  return Doings$({
+  return ActionSummary$({
     starts,
     stops,
     restarts: starts && stops,
@@ -171,13 +172,13 @@ export function primitiveSummary(work: Work_, r: number): Doings {
  * Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
  * notifications. The stop is migratable unless an instance restarts.
  */
-export function scheduleClone(given2: Work_, r: number): Work_ {
+export function scheduleClone(given2: SchedulerState, r: number): SchedulerState {
   const d = actionSummary(given2, r)
   const start = ensurePseudoAction(given2, r, 'Start', !d.starts, true)
   const started = ensurePseudoAction(start.work, r, 'Running', !d.starts, d.runs || d.starts)
   const stop = ensurePseudoAction(started.work, r, 'Stop', !d.stops, true)
   const stopped = ensurePseudoAction(stop.work, r, 'Stopped', !d.stops, true)
-  let work: Work_ = stopped.work
+  let work: SchedulerState = stopped.work
   const key = started.action
   work = alter(work, {
     actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '106:3'), { priority: infinity }), '106:3'),
@@ -207,12 +208,12 @@ export function scheduleClone(given2: Work_, r: number): Work_ {
 }
 
 /** Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities. */
-export function schedulePromotable(given2: Work_, r: number, d: Doings): Work_ {
+export function schedulePromotable(given2: SchedulerState, r: number, d: ActionSummary): SchedulerState {
   const promote = ensurePseudoAction(given2, r, 'Promote', !d.promotes, true)
   const promoted = ensurePseudoAction(promote.work, r, 'Promoted', !d.promotes, true)
   const demote = ensurePseudoAction(promoted.work, r, 'Demote', !d.demotes, true)
   const demoted = ensurePseudoAction(demote.work, r, 'Demoted', !d.demotes, true)
-  let work: Work_ = demoted.work
+  let work: SchedulerState = demoted.work
   const key = promoted.action
   work = alter(work, {
     actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '125:3'), { priority: infinity }), '125:3'),
@@ -242,3 +243,7 @@ export function schedulePromotable(given2: Work_, r: number, d: Doings): Work_ {
   work = orderNotifications(work, r, 'Demote', 'Start')
   return orderNotifications(work, r, 'Demote', 'Stop')
 }
+
+// The serialised names, for programs that import them.
+export type Doings = ActionSummary
+export const DoingsShape = ActionSummaryShape

@@ -4,7 +4,7 @@ import { alter, append, drop, given, has, indices, last, size } from '../../../s
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, same, setOf } from '../../../src/core/value.ts'
 import {
-  type Made,
+  type ActionResult,
   addOrdering,
   appendAction,
   ensureFencing,
@@ -15,7 +15,7 @@ import {
 } from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
 import { notifyAfterFencing } from '../../policy/actions/notifications.ts'
-import { type Bond, type End, type Work_, isClusterNode, topOf } from '../../policy/state.ts'
+import { type OrderingEnd, type OrderingFlag, type SchedulerState, isClusterNode, topOf } from '../../policy/state.ts'
 import { containerOf, mayFence } from '../../policy/unpack/remotes.ts'
 
 /**
@@ -26,25 +26,25 @@ import { containerOf, mayFence } from '../../policy/unpack/remotes.ts'
 const file = 'spec/policy/actions/fencing.mu'
 const { itemAt, max, min, replaceAt } = partialOps(file)
 
-const Done$ = maker<End>('kind', 'action')
-const Any$ = maker<End>('kind', 'resource', 'key')
+const OneAction$ = maker<OrderingEnd>('kind', 'action')
+const ByKey$ = maker<OrderingEnd>('kind', 'resource', 'key')
 const Departed$ = maker<Cause>('kind')
-const Made$ = maker<Made>('work', 'action')
+const ActionResult$ = maker<ActionResult>('work', 'action')
 
-const Bond$After = setOf<Bond>(['After'])
-const Bond$Implies = setOf<Bond>(['Implies'])
-const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
-const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
-const Bond$OnlyOrder = setOf<Bond>(['OnlyOrder'])
-const Bond$After$OnlyOrder = setOf<Bond>(['After', 'OnlyOrder'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$Implies = setOf<OrderingFlag>(['Implies'])
+const Bond$Implies$Blocks = setOf<OrderingFlag>(['Implies', 'Blocks'])
+const Bond$After$Blocks = setOf<OrderingFlag>(['After', 'Blocks'])
+const Bond$OnlyOrder = setOf<OrderingFlag>(['OnlyOrder'])
+const Bond$After$OnlyOrder = setOf<OrderingFlag>(['After', 'OnlyOrder'])
 
-export function anyManaged(work: Work_): boolean {
+export function anyManaged(work: SchedulerState): boolean {
   return work.resources.items.some(r => r.managed)
 }
 
 /** Schedules all fencing and shutdowns. No node is fenced unless some resource is managed. */
-export function scheduleFencingAndShutdowns(work: Work_): Work_ {
-  let work2: Work_ = work
+export function scheduleFencingAndShutdowns(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   let fencing: List<number> = List.of<number>()
   let shutdowns: List<number> = List.of<number>()
   let dcAction: number | null = null as number | null
@@ -113,14 +113,14 @@ export function scheduleFencingAndShutdowns(work: Work_): Work_ {
 }
 
 /** With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced. */
-export function orderBeforeReconnect(given2: Work_, fencing: number, h: number): Work_ {
+export function orderBeforeReconnect(given2: SchedulerState, fencing: number, h: number): SchedulerState {
   const c = itemAt(given2.hosts, h, '55:94').connection
   if (c !== null) {
     if (itemAt(given2.resources, c, '56:17').pause > 0) {
       return addOrdering(
         given2,
-        Done$({ kind: 'Done', action: fencing }),
-        Any$({ kind: 'Any', resource: c, key: taskKey('ClearFailures') }),
+        OneAction$({ kind: 'Done', action: fencing }),
+        ByKey$({ kind: 'Any', resource: c, key: taskKey('ClearFailures') }),
         Bond$Implies,
       )
     }
@@ -134,7 +134,7 @@ export function orderBeforeReconnect(given2: Work_, fencing: number, h: number):
  * Whether priority-fencing-delay applies to fencing `h`: it has left the membership, this partition has no majority, and `h` has
  * the highest total resource priority. The delay lets `h` win a fencing race.
  */
-export function needsPriorityDelay(work: Work_, h: number): boolean {
+export function needsPriorityDelay(work: SchedulerState, h: number): boolean {
   if (work.options.priorityDelay === 0 ||
     !same(itemAt(work.hosts, h, '64:41').cause, Departed$({ kind: 'Departed' })) ||
     !isClusterNode(itemAt(work.hosts, h, '64:100'))) {
@@ -153,11 +153,11 @@ export function needsPriorityDelay(work: Work_, h: number): boolean {
  * Fences a guest node that must be reset. The fencing is a pseudo-action that follows the stop of its container, or the fencing
  * of the container's node.
  */
-export function fenceGuest(given2: Work_, h: number): Work_ {
+export function fenceGuest(given2: SchedulerState, h: number): SchedulerState {
   const c = containerOf(given2, h) ?? 0
   const stop = latestAction(given2, c, 'Stop', null)
   const made = ensureFencing(given2, h)
-  let work: Work_ = made.work
+  let work: SchedulerState = made.work
   const key = made.action
   work = alter(work, {
     actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '80:3'), { pseudo: true }), '80:3'),
@@ -183,7 +183,7 @@ export function fenceGuest(given2: Work_, h: number): Work_ {
     const node = itemAt(work.actions, stop, '85:18').host ?? 0
     const first2 = itemAt(work.actions, stop, '86:22').pseudo
       ? ensureFencing(work, node)
-      : Made$({ work, action: stop })
+      : ActionResult$({ work, action: stop })
     work = relate(first2.work, first2.action, made.action, Bond$Implies$Blocks)
   } else {
     const a = latestAction(work, itemAt(work.hosts, h, '90:29').connection ?? 0, 'Stop', null)
@@ -198,8 +198,8 @@ export function fenceGuest(given2: Work_, h: number): Work_ {
  * Makes the stops on a node required, and orders them before its shutdown. Resources in maintenance are left running, as are
  * unmanaged ones that are not blocked.
  */
-export function orderStopsBeforeShutdown(given2: Work_, shutdown: number, h: number): Work_ {
-  let work: Work_ = given2
+export function orderStopsBeforeShutdown(given2: SchedulerState, shutdown: number, h: number): SchedulerState {
+  let work: SchedulerState = given2
   for (const a of indices(given2.actions).items) {
     const action = itemAt(given2.actions, a, '103:18')
     const r = action.resource
@@ -220,8 +220,8 @@ export function orderStopsBeforeShutdown(given2: Work_, shutdown: number, h: num
             })
             work = addOrdering(
               work,
-              Done$({ kind: 'Done', action: a }),
-              Done$({ kind: 'Done', action: shutdown }),
+              OneAction$({ kind: 'Done', action: a }),
+              OneAction$({ kind: 'Done', action: shutdown }),
               Bond$After$Blocks,
             )
           }
@@ -237,8 +237,8 @@ export function orderStopsBeforeShutdown(given2: Work_, shutdown: number, h: num
 }
 
 /** Orders the actions of all managed primitives relative to the fencing of a node. */
-export function orderAroundFencing(given2: Work_, fencing: number, h: number): Work_ {
-  let work: Work_ = given2
+export function orderAroundFencing(given2: SchedulerState, fencing: number, h: number): SchedulerState {
+  let work: SchedulerState = given2
   for (const r of indices(given2.resources).items) {
     if (size(itemAt(work.resources, r, '119:8').members) === 0 && itemAt(work.resources, r, '119:44').managed) {
       work = implyStopsByFencing(orderStartsAfterFencing(work, r, fencing, h), r, fencing, h)
@@ -251,8 +251,8 @@ export function orderAroundFencing(given2: Work_, fencing: number, h: number): W
  * Orders after the fencing all actions that require fencing. A start that requires only quorum also waits if the resource is
  * allowed on the fenced node and its state there is unknown.
  */
-export function orderStartsAfterFencing(work: Work_, r: number, fencing: number, h: number): Work_ {
-  let work2: Work_ = work
+export function orderStartsAfterFencing(work: SchedulerState, r: number, fencing: number, h: number): SchedulerState {
+  let work2: SchedulerState = work
   for (const a of itemAt(work2.acts, r, '129:12').items) {
     const action = itemAt(work2.actions, a, '130:18')
     const resource = itemAt(work2.resources, r, '131:20')
@@ -275,8 +275,8 @@ export function orderStartsAfterFencing(work: Work_, r: number, fencing: number,
 }
 
 /** Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them. */
-export function implyStopsByFencing(work: Work_, r: number, fencing: number, h: number): Work_ {
-  let work2: Work_ = work
+export function implyStopsByFencing(work: SchedulerState, r: number, fencing: number, h: number): SchedulerState {
+  let work2: SchedulerState = work
   const bundled = itemAt(work2.resources, r, '148:17').bundle !== null
   const waits = itemAt(work2.resources, r, '149:15').needs === 'Fencing' ||
     itemAt(work2.hosts, h, '149:56').reach === 'Guest'

@@ -5,7 +5,14 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
 import { ensureAction, findActions, latestAction, relate } from '../../policy/actions/actions.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Bond, type Key, type Task, type Work_, stopped, topOf } from '../../policy/state.ts'
+import {
+  type ActionKey,
+  type OrderingFlag,
+  type SchedulerState,
+  type Task,
+  stopped,
+  topOf,
+} from '../../policy/state.ts'
 import { cloneIn } from '../../policy/unpack/replicas.ts'
 
 /**
@@ -16,14 +23,19 @@ import { cloneIn } from '../../policy/unpack/replicas.ts'
 const file = 'spec/policy/actions/notifications.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-const Key$ = maker<Key>('task', 'interval', 'about', 'moment')
+const ActionKey$ = maker<ActionKey>('task', 'interval', 'about', 'moment')
 
-const Bond$After = setOf<Bond>(['After'])
-const Bond$Implies = setOf<Bond>(['Implies'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$Implies = setOf<OrderingFlag>(['Implies'])
 
 /** The key of a notification action. `moment` is pre, confirmed-pre, post or confirmed-post. */
-export function notifyKey(task: Task, moment: string): Key {
-  return Key$({ task: moment === 'pre' || moment === 'post' ? 'Notify' : 'Notified', interval: 0, about: task, moment })
+export function notifyKey(task: Task, moment: string): ActionKey {
+  return ActionKey$({
+    task: moment === 'pre' || moment === 'post' ? 'Notify' : 'Notified',
+    interval: 0,
+    about: task,
+    moment,
+  })
 }
 
 /** The pseudo-action that marks the completion of a task, such as `Running` for `Start`. */
@@ -36,9 +48,14 @@ export function completionOf(task: Task): Task {
 }
 
 /** Creates a notification pseudo-action, which is optional if the action `trigger` is. */
-export function addNotifyPseudoAction(given2: Work_, r: number, key: Key, trigger: number): Work_ {
+export function addNotifyPseudoAction(
+  given2: SchedulerState,
+  r: number,
+  key: ActionKey,
+  trigger: number,
+): SchedulerState {
   const made = ensureAction(given2, r, key, null, itemAt(given2.actions, trigger, '29:48').optional)
-  let work: Work_ = made.work
+  let work: SchedulerState = made.work
   const key2 = made.action
   work = alter(work, {
     actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '31:3'), { pseudo: true }), '31:3'),
@@ -50,7 +67,7 @@ export function addNotifyPseudoAction(given2: Work_, r: number, key: Key, trigge
   return work
 }
 
-export function findAction(work: Work_, r: number, key: Key): number | null {
+export function findAction(work: SchedulerState, r: number, key: ActionKey): number | null {
   return first(findActions(work, r, key, null))
 }
 
@@ -58,13 +75,13 @@ export function findAction(work: Work_, r: number, key: Key): number | null {
  * Creates a task's notification pseudo-actions: pre and confirmed-pre before the action `begin`, post and confirmed-post after `end`.
  */
 export function addNotifyPseudoActions(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   task: Task,
   begin: number | null,
   end: number | null,
-): Work_ {
-  let work2: Work_ = work
+): SchedulerState {
+  let work2: SchedulerState = work
   if (begin !== null) {
     work2 = addNotifyPseudoAction(
       addNotifyPseudoAction(work2, r, notifyKey(task, 'pre'), begin),
@@ -122,7 +139,7 @@ export function addNotifyPseudoActions(
 }
 
 /** Orders the confirmed-post notification of one task before the pre notification of the next. */
-export function orderNotifications(work: Work_, r: number, before2: Task, next: Task): Work_ {
+export function orderNotifications(work: SchedulerState, r: number, before2: Task, next: Task): SchedulerState {
   const a = findAction(work, r, notifyKey(completionOf(before2), 'confirmed-post'))
   if (a !== null) {
     const b = findAction(work, r, notifyKey(next, 'pre'))
@@ -135,8 +152,8 @@ export function orderNotifications(work: Work_, r: number, before2: Task, next: 
 /**
  * Notifies the clone's instances after fencing has implied the stop of `r`. The post pseudo-actions belong to `r`, not to the clone.
  */
-export function notifyAfterFencing(given2: Work_, r: number, fencing: number): Work_ {
-  let work: Work_ = addNotifyPseudoActions(given2, r, 'Stop', null, fencing)
+export function notifyAfterFencing(given2: SchedulerState, r: number, fencing: number): SchedulerState {
+  let work: SchedulerState = addNotifyPseudoActions(given2, r, 'Stop', null, fencing)
   for (const one of primitivesOf(work, topOf(work, r)).items) {
     work = notifyInstance(work, r, one, 'Stop', 'Fence')
   }
@@ -144,8 +161,8 @@ export function notifyAfterFencing(given2: Work_, r: number, fencing: number): W
 }
 
 /** Schedules the notify actions of the instances of every clone with notify=true. */
-export function scheduleNotifications(work: Work_): Work_ {
-  let work2: Work_ = work
+export function scheduleNotifications(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const top of work2.top.items) {
     const r = cloneIn(work2, top) ?? top
     if (itemAt(work2.resources, r, '99:8').sort === 'Clone' && itemAt(work2.resources, r, '99:47').notify) {
@@ -163,7 +180,7 @@ export function scheduleNotifications(work: Work_): Work_ {
 }
 
 /** The primitives within a resource. */
-export function primitivesOf(work: Work_, r: number): List<number> {
+export function primitivesOf(work: SchedulerState, r: number): List<number> {
   return nested(
     () => {
       if (size(itemAt(work.resources, r, '114:6').members) === 0) {
@@ -180,11 +197,11 @@ export function primitivesOf(work: Work_, r: number): List<number> {
 }
 
 /** Whether a resource will perform a task. A stop on an unclean node counts although it is unrunnable. */
-export function willPerform(work: Work_, r: number, task: Task): boolean {
+export function willPerform(work: SchedulerState, r: number, task: Task): boolean {
   return itemAt(work.acts, r, '122:15').items.some(a => isPerformed(work, a, task))
 }
 
-export function isPerformed(work: Work_, a: number, task: Task): boolean {
+export function isPerformed(work: SchedulerState, a: number, task: Task): boolean {
   const action = itemAt(work.actions, a, '125:16')
   return action.task === task &&
     !action.optional &&
@@ -195,8 +212,14 @@ export function isPerformed(work: Work_, a: number, task: Task): boolean {
 }
 
 /** Makes the notification pseudo-actions of a clone's `trigger` required or unrunnable if that action is. */
-export function copyTriggerFlags(given2: Work_, clone: number, trigger: Task, about: Task, moment: string): Work_ {
-  let work: Work_ = given2
+export function copyTriggerFlags(
+  given2: SchedulerState,
+  clone: number,
+  trigger: Task,
+  about: Task,
+  moment: string,
+): SchedulerState {
+  let work: SchedulerState = given2
   const e = latestAction(given2, clone, trigger, null)
   if (e !== null) {
     for (const m of List.of<string>(moment, moment === 'pre' ? 'confirmed-pre' : 'confirmed-post').items) {
@@ -229,12 +252,24 @@ export function copyTriggerFlags(given2: Work_, clone: number, trigger: Task, ab
 }
 
 /** Schedules the notifications of one task of a clone. They are required if any instance performs the task. */
-export function notifyClone(given2: Work_, clone: number, task: Task, begin: Task | null, end: Task): Work_ {
-  let work: Work_ = copyTriggerFlags(copyTriggerFlags(given2, clone, task, task, 'pre'), clone, end, end, 'post')
+export function notifyClone(
+  given2: SchedulerState,
+  clone: number,
+  task: Task,
+  begin: Task | null,
+  end: Task,
+): SchedulerState {
+  let work: SchedulerState = copyTriggerFlags(
+    copyTriggerFlags(given2, clone, task, task, 'pre'),
+    clone,
+    end,
+    end,
+    'post',
+  )
   const all = primitivesOf(work, clone)
   const anyInstanceActs = all.items.some(r => willPerform(work, r, task))
   if (anyInstanceActs) {
-    for (const key of List.of<Key>(
+    for (const key of List.of<ActionKey>(
       notifyKey(task, 'pre'),
       notifyKey(task, 'confirmed-pre'),
       notifyKey(end, 'post'),
@@ -260,8 +295,8 @@ export function notifyClone(given2: Work_, clone: number, task: Task, begin: Tas
  * Schedules the notifications of one primitive: on its active nodes for stop and demote, and otherwise on its assigned node. An
  * instance that stops gets no post-stop notification.
  */
-export function notifyInstance(work: Work_, clone: number, r: number, task: Task, end: Task): Work_ {
-  let work2: Work_ = work
+export function notifyInstance(work: SchedulerState, clone: number, r: number, task: Task, end: Task): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, r, '174:18')
   if (resource.role !== stopped && (task === 'Stop' || task === 'Demote')) {
     const stop = latestAction(work2, r, 'Stop', null)
@@ -286,7 +321,7 @@ export function notifyInstance(work: Work_, clone: number, r: number, task: Task
 /**
  * Whether `r` is to start on a remote or guest node whose connection cannot start, so that it cannot be notified.
  */
-export function blockedByConnection(work: Work_, r: number, h: number): boolean {
+export function blockedByConnection(work: SchedulerState, r: number, h: number): boolean {
   const c = itemAt(work.hosts, h, '202:76').connection
   if (c !== null) {
     if (latestAction(work, r, 'Start', null) !== null) {
@@ -303,7 +338,14 @@ export function blockedByConnection(work: Work_, r: number, h: number): boolean 
 /**
  * Schedules the notifications of a start or promotion. An instance that is itself starting gets no pre-start notification.
  */
-export function notifyStartOrPromote(given2: Work_, clone: number, r: number, h: number, task: Task, end: Task): Work_ {
+export function notifyStartOrPromote(
+  given2: SchedulerState,
+  clone: number,
+  r: number,
+  h: number,
+  task: Task,
+  end: Task,
+): SchedulerState {
   const alreadyStarted: boolean = given(
     latestAction(given2, r, 'Start', null),
     it => it !== null ? itemAt(given2.actions, it, '213:16').optional : true,
@@ -322,15 +364,15 @@ export function notifyStartOrPromote(given2: Work_, clone: number, r: number, h:
  * confirmation of a post notification.
  */
 export function addNotifyAction(
-  work: Work_,
+  work: SchedulerState,
   clone: number,
   r: number,
   h: number,
   task: Task,
-  triggerKey: Key,
-  confirmKey: Key,
-): Work_ {
-  let work2: Work_ = work
+  triggerKey: ActionKey,
+  confirmKey: ActionKey,
+): SchedulerState {
+  let work2: SchedulerState = work
   const a = findAction(work2, clone, triggerKey) ?? -1
   const b = findAction(work2, clone, confirmKey) ?? -1
   if (a < 0 || b < 0 || !itemAt(work2.hosts, h, '237:28').online) {

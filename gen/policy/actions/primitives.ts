@@ -8,8 +8,8 @@ import type { Cause } from '../../policy/actions/causes.ts'
 import { scheduleMonitors } from '../../policy/actions/recurring.ts'
 import { orderAfterUnfencing, orderBeforeUnfencing } from '../../policy/actions/unfencing.ts'
 import {
-  type Bond,
-  type Work_,
+  type OrderingFlag,
+  type SchedulerState,
   activeNodeOf,
   promoted,
   started,
@@ -34,15 +34,15 @@ const { itemAt, replaceAt, unmatched } = partialOps(file)
 const NoNode$ = maker<Cause>('kind')
 const MultiplyActive$ = maker<Cause>('kind')
 
-const Bond$After = setOf<Bond>(['After'])
-const Bond$After$Migrates = setOf<Bond>(['After', 'Migrates'])
-const Bond$After$Migrates$Else = setOf<Bond>(['After', 'Migrates', 'Else'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$After$Migrates = setOf<OrderingFlag>(['After', 'Migrates'])
+const Bond$After$Migrates$Else = setOf<OrderingFlag>(['After', 'Migrates', 'Else'])
 
 /**
  * Schedules all actions of a primitive: stops for dangling migrations, a restart, role changes, monitors and a migration.
  */
-export function schedulePrimitive(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function schedulePrimitive(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   if (itemAt(work2.resources, r, '16:6').next === unknown_) {
     work2 = alter(work2, {
       resources: replaceAt(
@@ -147,7 +147,7 @@ export function restartsIfMultiplyActive(meta: SortedMap<string, Value>): boolea
   return policy === 'stop_start' || policy === 'stop_unexpected'
 }
 
-export function mayMigrate(work: Work_, r: number, from2: number): boolean {
+export function mayMigrate(work: SchedulerState, r: number, from2: number): boolean {
   const resource = itemAt(work.resources, r, '90:18')
   return resource.migratable &&
     resource.managed &&
@@ -163,13 +163,13 @@ export function mayMigrate(work: Work_, r: number, from2: number): boolean {
  * if the rest is optional. Nothing is demoted or stopped on the node `spared`, and a start or promotion there is a pseudo-action.
  */
 export function scheduleRestart(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   required: boolean,
   promotes: boolean,
   spared: number | null,
-): Work_ {
-  let work2: Work_ = work
+): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, r, '107:18')
   if (resource.role === promoted) {
     work2 = scheduleDemote(work2, r, !required, spared)
@@ -198,7 +198,7 @@ export function scheduleRestart(
 }
 
 /** Schedules the required actions that lead from the current role to the next. */
-export function scheduleRoleChange(given2: Work_, r: number): Work_ {
+export function scheduleRoleChange(given2: SchedulerState, r: number): SchedulerState {
   const resource = itemAt(given2.resources, r, '124:18')
   const from2 = Math.max(stopped, resource.role)
   const next = resource.next
@@ -220,14 +220,19 @@ export function scheduleRoleChange(given2: Work_, r: number): Work_ {
 }
 
 /** Schedules a stop, followed by a start if the next role is Started. */
-export function scheduleStopThenStart(given2: Work_, r: number, next: number): Work_ {
+export function scheduleStopThenStart(given2: SchedulerState, r: number, next: number): SchedulerState {
   const down = scheduleStop(given2, r, false, null)
   return next === started ? scheduleStart(down, r, false) : down
 }
 
 /** Schedules a stop on every active node, except `spared` and the target of a partial migration that continues. */
-export function scheduleStop(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
-  let work2: Work_ = work
+export function scheduleStop(
+  work: SchedulerState,
+  r: number,
+  optional: boolean,
+  spared: number | null,
+): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, r, '148:18')
   for (const h of resource.active.items) {
     const arrives: boolean = given(
@@ -257,9 +262,9 @@ export function scheduleStop(work: Work_, r: number, optional: boolean, spared: 
 }
 
 /** Schedules a start on the assigned node. An unrunnable start is not made required. */
-export function scheduleStart(given2: Work_, r: number, optional: boolean): Work_ {
+export function scheduleStart(given2: SchedulerState, r: number, optional: boolean): SchedulerState {
   const made = ensureAction(given2, r, taskKey('Start'), itemAt(given2.resources, r, '168:53').place, true)
-  let work: Work_ = orderAfterUnfencing(made.work, r, made.action, 'Implies')
+  let work: SchedulerState = orderAfterUnfencing(made.work, r, made.action, 'Implies')
   if (itemAt(work.actions, made.action, '170:6').runnable && !optional) {
     const key = made.action
     work = alter(work, {
@@ -269,8 +274,13 @@ export function scheduleStart(given2: Work_, r: number, optional: boolean): Work
   return work
 }
 
-export function scheduleDemote(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
-  let work2: Work_ = work
+export function scheduleDemote(
+  work: SchedulerState,
+  r: number,
+  optional: boolean,
+  spared: number | null,
+): SchedulerState {
+  let work2: SchedulerState = work
   for (const h of itemAt(work2.resources, r, '177:12').active.items) {
     if (h !== spared) {
       work2 = ensureAction(work2, r, taskKey('Demote'), h, optional).work
@@ -282,13 +292,13 @@ export function scheduleDemote(work: Work_, r: number, optional: boolean, spared
 /**
  * Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.
  */
-export function schedulePromote(given2: Work_, r: number, optional: boolean): Work_ {
+export function schedulePromote(given2: SchedulerState, r: number, optional: boolean): SchedulerState {
   const assignedNode = itemAt(given2.resources, r, '184:22').place
   const starts = assignedNode === null ? List.of<number>() : findActions(given2, r, taskKey('Start'), assignedNode)
   if (starts.items.every(a => itemAt(given2.actions, a, '186:26').runnable)) {
     return ensureAction(given2, r, taskKey('Promote'), assignedNode, optional).work
   }
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   for (const a2 of findActions(work, r, taskKey('Promote'), assignedNode).items) {
     work = alter(work, {
       actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '191:5'), { runnable: false }), '191:5'),
@@ -300,12 +310,12 @@ export function schedulePromote(given2: Work_, r: number, optional: boolean): Wo
 /**
  * Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
  */
-export function scheduleMigration(given2: Work_, r: number, from2: number): Work_ {
+export function scheduleMigration(given2: SchedulerState, r: number, from2: number): SchedulerState {
   const assignedNode = itemAt(given2.resources, r, '198:22').place
   const partial = itemAt(given2.resources, r, '199:17').migration !== null
   const start = ensureAction(given2, r, taskKey('Start'), assignedNode, true)
   const stop = ensureAction(start.work, r, taskKey('Stop'), from2, true)
-  let work: Work_ = stop.work
+  let work: SchedulerState = stop.work
   if (!partial) {
     const migrateTo = ensureAction(work, r, taskKey('MigrateTo'), from2, true)
     work = migrateTo.work

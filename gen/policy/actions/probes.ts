@@ -21,7 +21,15 @@ import type { Cause } from '../../policy/actions/causes.ts'
 import { isUnrecoverable } from '../../policy/actions/remote-orderings.ts'
 import { orderAfterUnfencing } from '../../policy/actions/unfencing.ts'
 import { connectionTo } from '../../policy/constraints/containers.ts'
-import { type Bond, type End, type Work_, assignedNodeOf, isClusterNode, stopped, topOf } from '../../policy/state.ts'
+import {
+  type OrderingEnd,
+  type OrderingFlag,
+  type SchedulerState,
+  assignedNodeOf,
+  isClusterNode,
+  stopped,
+  topOf,
+} from '../../policy/state.ts'
 import { containerOf, markUnclean } from '../../policy/unpack/remotes.ts'
 import { containers } from '../../policy/unpack/replicas.ts'
 import { cloneNodeMax } from '../../policy/unpack/resources.ts'
@@ -35,21 +43,21 @@ import { boolValue } from '../../policy/values.ts'
 const file = 'spec/policy/actions/probes.mu'
 const { itemAt, nested, replaceAt, valueAt } = partialOps(file)
 
-const CutOff$ = maker<Cause>('kind')
-const Any$ = maker<End>('kind', 'resource', 'key')
-const Done$ = maker<End>('kind', 'action')
+const ConnectionUnrecoverable$ = maker<Cause>('kind')
+const ByKey$ = maker<OrderingEnd>('kind', 'resource', 'key')
+const OneAction$ = maker<OrderingEnd>('kind', 'action')
 
-const Bond$After$SameNode = setOf<Bond>(['After', 'SameNode'])
-const Bond$Unsettled = setOf<Bond>(['Unsettled'])
-const Bond$After = setOf<Bond>(['After'])
-const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
+const Bond$After$SameNode = setOf<OrderingFlag>(['After', 'SameNode'])
+const Bond$Unsettled = setOf<OrderingFlag>(['Unsettled'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$After$Blocks = setOf<OrderingFlag>(['After', 'Blocks'])
 
 /**
  * Schedules all probes, after restoring the instances of clones to their original order. An offline remote node with an
  * unrecoverable connection is marked for fencing.
  */
-export function scheduleProbes(work: Work_): Work_ {
-  let work2: Work_ = work
+export function scheduleProbes(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   if (!work2.options.probes) {
     return work2
   }
@@ -71,7 +79,7 @@ export function scheduleProbes(work: Work_): Work_ {
   const done2 = mapOf<number, SortedSet<number>>(unprobed.items.map(r3 => [r3, nodesAlreadyProbed(work2, r3)] as const))
   for (const h of indices(work2.hosts).items) {
     if (!itemAt(work2.hosts, h, '26:12').online && isUnrecoverable(work2, h)) {
-      work2 = markUnclean(work2, h, CutOff$({ kind: 'CutOff' }))
+      work2 = markUnclean(work2, h, ConnectionUnrecoverable$({ kind: 'CutOff' }))
     }
     if (itemAt(work2.hosts, h, '29:8').online &&
       !itemAt(work2.hosts, h, '29:37').unclean &&
@@ -89,7 +97,7 @@ export function scheduleProbes(work: Work_): Work_ {
 /**
  * The nodes on which an anonymous clone of primitives needs no further probe. This avoids searching all instances for each node.
  */
-export function nodesAlreadyProbed(work: Work_, r: number): SortedSet<number> {
+export function nodesAlreadyProbed(work: SchedulerState, r: number): SortedSet<number> {
   const clone = itemAt(work.resources, r, '39:15')
   if (clone.sort !== 'Clone' || clone.unique) {
     return emptySet<number>()
@@ -104,7 +112,7 @@ export function nodesAlreadyProbed(work: Work_, r: number): SortedSet<number> {
   return only(nodes, h => !clone.exclusive || get(clone.discovery, h) === 'Exclusive')
 }
 
-export function knownEverywhere(work: Work_, r: number): boolean {
+export function knownEverywhere(work: SchedulerState, r: number): boolean {
   return nested(
     () => {
       const it = itemAt(work.resources, r, '49:64').sort
@@ -120,7 +128,7 @@ export function knownEverywhere(work: Work_, r: number): boolean {
  * Whether resource-discovery-enabled=false disables probes on a node. It applies to guests, and to remote nodes if fencing is
  * enabled.
  */
-export function discoveryDisabled(work: Work_, h: number): boolean {
+export function discoveryDisabled(work: SchedulerState, h: number): boolean {
   const node = itemAt(work.hosts, h, '58:14')
   return !isClusterNode(node) &&
     (node.reach === 'Guest' || work.options.fencing) &&
@@ -128,12 +136,12 @@ export function discoveryDisabled(work: Work_, h: number): boolean {
 }
 
 /** Schedules the probes of a resource and its members on one node. */
-export function probe(given2: Work_, r: number, h: number): Work_ {
+export function probe(given2: SchedulerState, r: number, h: number): SchedulerState {
   return nested(
     () => {
       const resource = itemAt(given2.resources, r, '67:18')
       if (resource.sort === 'Clone' && resource.exclusive && (get(resource.discovery, h) ?? 'Always') !== 'Exclusive') {
-        let work: Work_ = given2
+        let work: SchedulerState = given2
         work = alter(work, {
           resources: replaceAt(
             work.resources,
@@ -155,7 +163,7 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
       if (size(resource.members) === 0) {
         return needsNoProbe(given2, r, h) ? given2 : probePrimitive(given2, r, h)
       }
-      let work2: Work_ = given2
+      let work2: SchedulerState = given2
       for (const m of resource.members.items) {
         work2 = probe(work2, m, h)
       }
@@ -165,10 +173,10 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
   )
 }
 
-export function probeBundle(work: Work_, bundle: number, h: number): Work_ {
+export function probeBundle(work: SchedulerState, bundle: number, h: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       for (const p of itemAt(work2.resources, bundle, '87:12').replicas.items) {
         const a = p.address
         if (a !== null) {
@@ -201,11 +209,16 @@ export function probeBundle(work: Work_, bundle: number, h: number): Work_ {
 /**
  * If only one replica may run per node, orders the probe of a container before the starts of the others on that node.
  */
-export function orderProbeBeforeReplicas(given2: Work_, bundle: number, container: number, h: number): Work_ {
+export function orderProbeBeforeReplicas(
+  given2: SchedulerState,
+  bundle: number,
+  container: number,
+  h: number,
+): SchedulerState {
   if (cloneNodeMax(given2, bundle) > 1 || size(findActions(given2, container, taskKey('Monitor'), h)) === 0) {
     return given2
   }
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   for (const other of containers(given2, bundle).items) {
     if (other !== container) {
       work = orderTasks(work, container, 'Monitor', other, 'Start', Bond$After$SameNode)
@@ -215,13 +228,18 @@ export function orderProbeBeforeReplicas(given2: Work_, bundle: number, containe
 }
 
 /** Orders the probe of a replica's connection after the start of its container. */
-export function orderProbeAfterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
-  let work: Work_ = given2
+export function orderProbeAfterContainer(
+  given2: SchedulerState,
+  container: number,
+  connection: number,
+  h: number,
+): SchedulerState {
+  let work: SchedulerState = given2
   for (const a of findActions(given2, connection, taskKey('Monitor'), h).items) {
     work = addOrdering(
       work,
-      Any$({ kind: 'Any', resource: container, key: taskKey('Start') }),
-      Done$({ kind: 'Done', action: a }),
+      ByKey$({ kind: 'Any', resource: container, key: taskKey('Start') }),
+      OneAction$({ kind: 'Done', action: a }),
       Bond$Unsettled,
     )
   }
@@ -231,7 +249,7 @@ export function orderProbeAfterContainer(given2: Work_, container: number, conne
 /**
  * The one instance of an anonymous clone to probe on a node: one already probed there, one assigned there, or the first.
  */
-export function anyInstance(work: Work_, clone: number, h: number): number {
+export function anyInstance(work: SchedulerState, clone: number, h: number): number {
   const all = itemAt(work.resources, clone, '127:13').members
   const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
   return seen ??
@@ -239,7 +257,7 @@ export function anyInstance(work: Work_, clone: number, h: number): number {
     itemAt(all, 0, '129:86')
 }
 
-export function probedOn(work: Work_, r: number, h: number): boolean {
+export function probedOn(work: SchedulerState, r: number, h: number): boolean {
   return nested(
     () => {
       return size(itemAt(work.resources, r, '133:6').members) === 0
@@ -253,7 +271,7 @@ export function probedOn(work: Work_, r: number, h: number): boolean {
 /**
  * Whether a primitive needs no probe on a node, because its state is known, it cannot run there, or discovery is disabled.
  */
-export function needsNoProbe(work: Work_, r: number, h: number): boolean {
+export function needsNoProbe(work: SchedulerState, r: number, h: number): boolean {
   const resource = itemAt(work.resources, r, '138:18')
   const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '139:53').closed ? 'Never' : 'Always')
   const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '140:41').exclusive
@@ -276,7 +294,7 @@ export function needsNoProbe(work: Work_, r: number, h: number): boolean {
  * Probes a primitive, unless the node is a guest that is stopped or will stop. The resource's start then waits for the
  * container's probe or stop instead.
  */
-export function probePrimitive(given2: Work_, r: number, h: number): Work_ {
+export function probePrimitive(given2: SchedulerState, r: number, h: number): SchedulerState {
   const c = containerOf(given2, h)
   if (c === null) return addProbe(given2, r, h)
   return itemAt(given2.resources, c, '154:8').role === stopped
@@ -287,7 +305,7 @@ export function probePrimitive(given2: Work_, r: number, h: number): Work_ {
 }
 
 /** Orders the start of `r` after the probe of a container whose state on its assigned node is unknown. */
-export function orderAfterContainerProbe(work: Work_, container: number, r: number): Work_ {
+export function orderAfterContainerProbe(work: SchedulerState, container: number, r: number): SchedulerState {
   const h = itemAt(work.resources, container, '164:27').place
   if (h !== null) {
     if (!has(itemAt(work.resources, container, '165:26').probed, h)) {
@@ -302,7 +320,7 @@ export function orderAfterContainerProbe(work: Work_, container: number, r: numb
 /**
  * Whether the guest node `h` will stop in this transition, because it or its container `c` fails, stops or moves.
  */
-export function guestWillStop(work: Work_, c: number, h: number): boolean {
+export function guestWillStop(work: SchedulerState, c: number, h: number): boolean {
   const container = itemAt(work.resources, c, '171:19')
   const moves: boolean = given(
     container.place,
@@ -319,9 +337,9 @@ export function guestWillStop(work: Work_, c: number, h: number): boolean {
  * Creates a probe, and orders it before the start and reload of the resource or its clone. An unrunnable probe blocks the start,
  * unless the resource or clone is already active.
  */
-export function addProbe(given2: Work_, r: number, h: number): Work_ {
+export function addProbe(given2: SchedulerState, r: number, h: number): SchedulerState {
   const made = ensureAction(given2, r, taskKey('Monitor'), h, false)
-  let work: Work_ = orderAfterUnfencing(made.work, r, made.action, 'After')
+  let work: SchedulerState = orderAfterUnfencing(made.work, r, made.action, 'After')
   if (itemAt(work.actions, made.action, '184:6').optional) {
     const key = made.action
     work = alter(work, {
@@ -336,8 +354,8 @@ export function addProbe(given2: Work_, r: number, h: number): Work_ {
     : Bond$After$Blocks
   work = addOrdering(
     work,
-    Done$({ kind: 'Done', action: made.action }),
-    Any$({ kind: 'Any', resource: toStart, key: taskKey('Start') }),
+    OneAction$({ kind: 'Done', action: made.action }),
+    ByKey$({ kind: 'Any', resource: toStart, key: taskKey('Start') }),
     orderFlags,
   )
   if (size(itemAt(work.resources, toStart, '191:6').active) === 0) {

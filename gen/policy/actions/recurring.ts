@@ -7,10 +7,10 @@ import { addOrdering, ensureAction, findActions, monitorKey, relate, taskKey } f
 import type { Operation } from '../../policy/cib.ts'
 import { taskMonitor } from '../../policy/ocf.ts'
 import {
-  type Bond,
-  type End,
+  type OrderingEnd,
+  type OrderingFlag,
+  type SchedulerState,
   type Task,
-  type Work_,
   promoted,
   started,
   stopped,
@@ -27,12 +27,12 @@ import { boolValue } from '../../policy/values.ts'
 const file = 'spec/policy/actions/recurring.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-const Any$ = maker<End>('kind', 'resource', 'key')
-const Done$ = maker<End>('kind', 'action')
+const ByKey$ = maker<OrderingEnd>('kind', 'resource', 'key')
+const OneAction$ = maker<OrderingEnd>('kind', 'action')
 
-const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
-const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
-const Bond$Blocks = setOf<Bond>(['Blocks'])
+const Bond$Implies$Blocks = setOf<OrderingFlag>(['Implies', 'Blocks'])
+const Bond$After$Blocks = setOf<OrderingFlag>(['After', 'Blocks'])
+const Bond$Blocks = setOf<OrderingFlag>(['Blocks'])
 
 export function enabled(o: Operation): boolean {
   return boolValue(o.values, 'enabled', true)
@@ -41,7 +41,7 @@ export function enabled(o: Operation): boolean {
 /**
  * The enabled recurring monitors of a resource. Two with the same interval are a configuration error, and neither runs.
  */
-export function configuredMonitors(work: Work_, r: number): List<Operation> {
+export function configuredMonitors(work: SchedulerState, r: number): List<Operation> {
   const all = new List<Operation>(
     itemAt(work.resources, r, '14:25').operations.items.filter(o => o.name === taskMonitor && o.interval > 0),
   )
@@ -53,9 +53,9 @@ export function configuredMonitors(work: Work_, r: number): List<Operation> {
 }
 
 /** Turns the action of a recurring monitor on a node into a required cancellation. */
-export function cancelMonitor(given2: Work_, r: number, interval: number, h: number): Work_ {
+export function cancelMonitor(given2: SchedulerState, r: number, interval: number, h: number): SchedulerState {
   const made = ensureAction(given2, r, monitorKey(interval), h, false)
-  let work: Work_ = made.work
+  let work: SchedulerState = made.work
   const key = made.action
   work = alter(work, {
     actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '22:3'), { task: 'Cancel' }), '22:3'),
@@ -64,13 +64,13 @@ export function cancelMonitor(given2: Work_, r: number, interval: number, h: num
 }
 
 /** The action that `cancelMonitor` created. */
-export function cancellationOf(work: Work_, r: number, interval: number, h: number): number {
+export function cancellationOf(work: SchedulerState, r: number, interval: number, h: number): number {
   return first(findActions(work, r, monitorKey(interval), h)) ?? 0
 }
 
 /** Schedules the monitors of a resource, unless it is blocked or in maintenance. */
-export function scheduleMonitors(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function scheduleMonitors(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, r, '32:18')
   const inMaintenance: boolean = given(
     resource.place,
@@ -98,12 +98,12 @@ export function scheduleMonitors(work: Work_, r: number): Work_ {
  * Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
  * every role but Promoted. One that is already running (`known`, since reading the history created its action) is optional.
  */
-export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h: number): Work_ {
+export function scheduleActiveMonitor(given2: SchedulerState, r: number, o: Operation, h: number): SchedulerState {
   if (o.role === stopped) {
     return given2
   }
   const started = ensureAction(given2, r, taskKey('Start'), h, true)
-  let work: Work_ = started.work
+  let work: SchedulerState = started.work
   const start = started.action
   const known = findActions(work, r, monitorKey(o.interval), h)
   const optional = itemAt(work.actions, start, '58:18').optional &&
@@ -128,38 +128,38 @@ export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h:
   }
   work = addOrdering(
     work,
-    Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
-    Done$({ kind: 'Done', action: made.action }),
+    ByKey$({ kind: 'Any', resource: r, key: taskKey('Start') }),
+    OneAction$({ kind: 'Done', action: made.action }),
     Bond$Implies$Blocks,
   )
   for (const a2 of findActions(work, r, taskKey('Reload'), null).items) {
     work = addOrdering(
       work,
-      Done$({ kind: 'Done', action: a2 }),
-      Done$({ kind: 'Done', action: made.action }),
+      OneAction$({ kind: 'Done', action: a2 }),
+      OneAction$({ kind: 'Done', action: made.action }),
       Bond$Implies$Blocks,
     )
   }
   if (resource.next === promoted) {
     return addOrdering(
       work,
-      Any$({ kind: 'Any', resource: r, key: taskKey('Promote') }),
-      Done$({ kind: 'Done', action: made.action }),
+      ByKey$({ kind: 'Any', resource: r, key: taskKey('Promote') }),
+      OneAction$({ kind: 'Done', action: made.action }),
       Bond$After$Blocks,
     )
   }
   return resource.role === promoted
     ? addOrdering(
         work,
-        Any$({ kind: 'Any', resource: r, key: taskKey('Demote') }),
-        Done$({ kind: 'Done', action: made.action }),
+        ByKey$({ kind: 'Any', resource: r, key: taskKey('Demote') }),
+        OneAction$({ kind: 'Done', action: made.action }),
         Bond$After$Blocks,
       )
     : work
 }
 
 /** Cancels a monitor before the action that changes the role. */
-export function cancelBeforeRoleChange(given2: Work_, r: number, o: Operation, h: number): Work_ {
+export function cancelBeforeRoleChange(given2: SchedulerState, r: number, o: Operation, h: number): SchedulerState {
   const work = cancelMonitor(given2, r, o.interval, h)
   const a = cancellationOf(work, r, o.interval, h)
   const resource = itemAt(work.resources, r, '96:18')
@@ -170,16 +170,16 @@ export function cancelBeforeRoleChange(given2: Work_, r: number, o: Operation, h
         : resource.next === promoted ? 'Promote' : resource.next === stopped ? 'Stop' : null) as Task | null
   if (before2 !== null) return addOrdering(
     work,
-    Done$({ kind: 'Done', action: a }),
-    Any$({ kind: 'Any', resource: r, key: taskKey(before2) }),
+    OneAction$({ kind: 'Done', action: a }),
+    ByKey$({ kind: 'Any', resource: r, key: taskKey(before2) }),
     Bond$Blocks,
   )
   return work
 }
 
 /** Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled. */
-export function scheduleStoppedMonitors(work: Work_, r: number, o: Operation): Work_ {
-  let work2: Work_ = work
+export function scheduleStoppedMonitors(work: SchedulerState, r: number, o: Operation): SchedulerState {
+  let work2: SchedulerState = work
   for (const h of indices(work2.hosts).items) {
     const known = findActions(work2, r, monitorKey(o.interval), h)
     if (itemAt(work2.resources, r, '113:8').place === h) {
@@ -189,8 +189,8 @@ export function scheduleStoppedMonitors(work: Work_, r: number, o: Operation): W
           itemAt(work2.resources, r, '116:53').next === unpromoted) {
           work2 = addOrdering(
             work2,
-            Done$({ kind: 'Done', action: cancellationOf(work2, r, o.interval, h) }),
-            Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
+            OneAction$({ kind: 'Done', action: cancellationOf(work2, r, o.interval, h) }),
+            ByKey$({ kind: 'Any', resource: r, key: taskKey('Start') }),
             Bond$Blocks,
           )
         }
@@ -204,8 +204,8 @@ export function scheduleStoppedMonitors(work: Work_, r: number, o: Operation): W
 }
 
 /** Orders a role=Stopped monitor after the probe and the stop on its node. */
-export function orderMonitorAfterStop(work: Work_, r: number, a: number, h: number): Work_ {
-  let work2: Work_ = work
+export function orderMonitorAfterStop(work: SchedulerState, r: number, a: number, h: number): SchedulerState {
+  let work2: SchedulerState = work
   const managed = itemAt(work2.resources, r, '134:17').managed
   if (managed) {
     for (const p of findActions(work2, r, taskKey('Monitor'), h).items) {
@@ -227,8 +227,8 @@ export function orderMonitorAfterStop(work: Work_, r: number, a: number, h: numb
     if (managed) {
       work2 = addOrdering(
         work2,
-        Done$({ kind: 'Done', action: s }),
-        Done$({ kind: 'Done', action: a }),
+        OneAction$({ kind: 'Done', action: s }),
+        OneAction$({ kind: 'Done', action: a }),
         Bond$Implies$Blocks,
       )
     }

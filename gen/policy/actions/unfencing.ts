@@ -4,7 +4,7 @@ import { alter, indices, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
 import {
-  type Made,
+  type ActionResult,
   addOrdering,
   appendAction,
   findNodeAction,
@@ -13,7 +13,7 @@ import {
   taskKey,
 } from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import type { Bond, End, Key, Work_ } from '../../policy/state.ts'
+import type { ActionKey, OrderingEnd, OrderingFlag, SchedulerState } from '../../policy/state.ts'
 import { mayFence } from '../../policy/unpack/remotes.ts'
 import { boolValue, textValue } from '../../policy/values.ts'
 
@@ -25,26 +25,26 @@ import { boolValue, textValue } from '../../policy/values.ts'
 const file = 'spec/policy/actions/unfencing.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-const Key$ = maker<Key>('task', 'interval', 'about', 'moment')
-const Made$ = maker<Made>('work', 'action')
+const ActionKey$ = maker<ActionKey>('task', 'interval', 'about', 'moment')
+const ActionResult$ = maker<ActionResult>('work', 'action')
 const NeededFor$ = maker<Cause>('kind', 'action')
-const Any$ = maker<End>('kind', 'resource', 'key')
-const Done$ = maker<End>('kind', 'action')
+const ByKey$ = maker<OrderingEnd>('kind', 'resource', 'key')
+const OneAction$ = maker<OrderingEnd>('kind', 'action')
 
-const Bond$Implied = setOf<Bond>(['Implied'])
-const Bond$After$SameNode = setOf<Bond>(['After', 'SameNode'])
-const Bond$ImpliesThere$SameNode = setOf<Bond>(['ImpliesThere', 'SameNode'])
+const Bond$Implied = setOf<OrderingFlag>(['Implied'])
+const Bond$After$SameNode = setOf<OrderingFlag>(['After', 'SameNode'])
+const Bond$ImpliesThere$SameNode = setOf<OrderingFlag>(['ImpliesThere', 'SameNode'])
 
 /** The key of an unfencing action: fencing with the action `on`. */
-export const unfencingKey: Key = Key$({ task: 'Fence', interval: 0, about: null, moment: 'on' })
+export const unfencingKey: ActionKey = ActionKey$({ task: 'Fence', interval: 0, about: null, moment: 'on' })
 
 /**
  * Finds or creates the unfencing of a node. It is optional, unless a device's definition has changed since the last unfencing.
  */
-export function ensureUnfencing(work: Work_, h: number): Made {
+export function ensureUnfencing(work: SchedulerState, h: number): ActionResult {
   const a = findNodeAction(work, unfencingKey, h)
-  if (a !== null) return Made$({ work, action: a })
-  return Made$({
+  if (a !== null) return ActionResult$({ work, action: a })
+  return ActionResult$({
     work: appendAction(
       work,
       null,
@@ -57,13 +57,13 @@ export function ensureUnfencing(work: Work_, h: number): Made {
 }
 
 /** Requires the unfencing of a node, if it is online, clean and not shutting down. */
-export function requireUnfencing(given2: Work_, h: number, cause: Cause): Work_ {
+export function requireUnfencing(given2: SchedulerState, h: number, cause: Cause): SchedulerState {
   const node = itemAt(given2.hosts, h, '31:14')
   if (!given2.options.unfencing || !node.online || node.unclean || node.shutdown) {
     return given2
   }
   const made = ensureUnfencing(given2, h)
-  let work: Work_ = setReason(made, itemAt(made.work.actions, made.action, '36:30').reason ?? cause)
+  let work: SchedulerState = setReason(made, itemAt(made.work.actions, made.action, '36:30').reason ?? cause)
   if (mayFence(work, h)) {
     const key = made.action
     work = alter(work, {
@@ -74,7 +74,12 @@ export function requireUnfencing(given2: Work_, h: number, cause: Cause): Work_ 
 }
 
 /** Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet. */
-export function orderAfterUnfencing(given2: Work_, r: number, a: number, orderFlag: Bond): Work_ {
+export function orderAfterUnfencing(
+  given2: SchedulerState,
+  r: number,
+  a: number,
+  orderFlag: OrderingFlag,
+): SchedulerState {
   if (!given2.options.unfencing || itemAt(given2.actions, a, '43:37').host === null) {
     return given2
   }
@@ -83,7 +88,7 @@ export function orderAfterUnfencing(given2: Work_, r: number, a: number, orderFl
   }
   const h = itemAt(given2.actions, a, '45:11').host ?? 0
   const made = ensureUnfencing(given2, h)
-  const work = relate(made.work, made.action, a, setOf<Bond>([orderFlag]))
+  const work = relate(made.work, made.action, a, setOf<OrderingFlag>([orderFlag]))
   return textValue(itemAt(work.hosts, h, '49:18').attributes, '#node-unfenced', '0') === '0'
     ? requireUnfencing(work, h, NeededFor$({ kind: 'NeededFor', action: a }))
     : work
@@ -92,7 +97,7 @@ export function orderAfterUnfencing(given2: Work_, r: number, a: number, orderFl
 /**
  * Orders a stop before the unfencing of its node. Despite its name, `ThenImpliesFirst` does not make an optional stop required here.
  */
-export function orderBeforeUnfencing(work: Work_, r: number, stop: number, h: number): Work_ {
+export function orderBeforeUnfencing(work: SchedulerState, r: number, stop: number, h: number): SchedulerState {
   if (!itemAt(work.resources, r, '55:10').needsUnfencing) {
     return work
   }
@@ -104,25 +109,25 @@ export function orderBeforeUnfencing(work: Work_, r: number, stop: number, h: nu
  * Orders a resource's stop before, and its start after, the unfencing of each allowed node. Unfencing a node therefore restarts
  * the resource there.
  */
-export function orderAroundUnfencing(given2: Work_, r: number): Work_ {
+export function orderAroundUnfencing(given2: SchedulerState, r: number): SchedulerState {
   if (!itemAt(given2.resources, r, '63:10').needsUnfencing) {
     return given2
   }
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   for (const h2 of indices(given2.hosts).items.filter(
     h => itemAt(itemAt(given2.resources, r, '65:51').scores, h, '65:51') !== null
   )) {
     const made = ensureUnfencing(work, h2)
     work = addOrdering(
       made.work,
-      Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
-      Done$({ kind: 'Done', action: made.action }),
+      ByKey$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
+      OneAction$({ kind: 'Done', action: made.action }),
       Bond$After$SameNode,
     )
     work = addOrdering(
       work,
-      Done$({ kind: 'Done', action: made.action }),
-      Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
+      OneAction$({ kind: 'Done', action: made.action }),
+      ByKey$({ kind: 'Any', resource: r, key: taskKey('Start') }),
       Bond$ImpliesThere$SameNode,
     )
   }

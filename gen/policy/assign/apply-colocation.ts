@@ -9,9 +9,9 @@ import { replaceScores } from '../../policy/assign/node-scores.ts'
 import { sameAttribute } from '../../policy/constraints/colocations.ts'
 import { infinity, onlyOn, plus } from '../../policy/scores.ts'
 import {
-  type Pull,
-  WorkShape,
-  type Work_,
+  type ResolvedColocation,
+  type SchedulerState,
+  SchedulerStateShape,
   assignedNodeOf,
   available,
   nextRoleOf,
@@ -35,22 +35,28 @@ const file = 'spec/policy/assign/apply-colocation.mu'
 const { itemAt, nested, replaceAt, round } = partialOps(file)
 
 /** `delta` is the change in the dependent's promotion priority. */
-export type Applied = Rec & { readonly work: Work_; readonly delta: number }
+export type ColocationResult = Rec & { readonly work: SchedulerState; readonly delta: number }
 
-export const AppliedShape: RecordShape = {
+export const ColocationResultShape: RecordShape = {
   kind: 'record',
   name: 'Applied',
+  source: 'ColocationResult',
   tag: false,
-  fields: [{ name: 'work', shape: WorkShape }, { name: 'delta', shape: { kind: 'int' } }],
+  fields: [{ name: 'work', shape: SchedulerStateShape }, { name: 'delta', shape: { kind: 'int' } }],
 }
 
-const Applied$ = maker<Applied>('work', 'delta')
+const ColocationResult$ = maker<ColocationResult>('work', 'delta')
 
 /**
  * Applies a colocation according to the variant of the dependent. A group is represented by its first member. The colocation has no
  * effect if either side is a group with collocated=false.
  */
-export function applyColocation(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+export function applyColocation(
+  given2: SchedulerState,
+  dependent: number,
+  primary: number,
+  c: ResolvedColocation,
+): ColocationResult {
   return nested(
     () => {
       const resource = itemAt(given2.resources, dependent, '23:18')
@@ -58,13 +64,13 @@ export function applyColocation(given2: Work_, dependent: number, primary: numbe
         return applyWithPrimary(given2, dependent, primary, c)
       }
       if (!colocated(given2, dependent)) {
-        return Applied$({ work: given2, delta: 0 })
+        return ColocationResult$({ work: given2, delta: 0 })
       }
       const first2 = applyColocation(given2, itemAt(resource.members, 0, '26:38'), primary, c)
       if (first2.delta === 0) {
         return first2
       }
-      let work: Work_ = first2.work
+      let work: SchedulerState = first2.work
       work = alter(work, {
         resources: replaceAt(
           work.resources,
@@ -75,7 +81,7 @@ export function applyColocation(given2: Work_, dependent: number, primary: numbe
           '29:3',
         ),
       })
-      return Applied$({ work, delta: first2.delta })
+      return ColocationResult$({ work, delta: first2.delta })
     },
     '22:1',
   )
@@ -85,12 +91,17 @@ export function applyColocation(given2: Work_, dependent: number, primary: numbe
  * Applies a colocation according to the variant of the primary. A group is represented by its last member if the score is
  * INFINITY, so that all members must be able to run, and otherwise by its first.
  */
-export function applyWithPrimary(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+export function applyWithPrimary(
+  given2: SchedulerState,
+  dependent: number,
+  primary: number,
+  c: ResolvedColocation,
+): ColocationResult {
   return nested(
     () => {
       const other = itemAt(given2.resources, primary, '36:15')
       if (!other.assigned) {
-        return Applied$({ work: given2, delta: 0 })
+        return ColocationResult$({ work: given2, delta: 0 })
       }
       const it = other.sort
       if (it === 'Primitive') return applyWithPrimitive(given2, dependent, primary, c)
@@ -101,7 +112,7 @@ export function applyWithPrimary(given2: Work_, dependent: number, primary: numb
             c.score >= infinity ? last(other.members) ?? primary : itemAt(other.members, 0, '45:75'),
             c,
           )
-        : Applied$({ work: given2, delta: 0 })
+        : ColocationResult$({ work: given2, delta: 0 })
       if (it === 'Clone') return applyWithClone(given2, dependent, primary, c)
       return applyWithBundle(given2, dependent, primary, c)
     },
@@ -110,7 +121,12 @@ export function applyWithPrimary(given2: Work_, dependent: number, primary: numb
 }
 
 /** Applies a colocation with a primitive, if the roles match. */
-export function applyWithPrimitive(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
+export function applyWithPrimitive(
+  given2: SchedulerState,
+  dependent: number,
+  primary: number,
+  c: ResolvedColocation,
+): ColocationResult {
   const resource = itemAt(given2.resources, dependent, '56:18')
   const own = itemAt(given2.resources, roleHolder(given2, dependent), '57:13')
   const byRole = c.dependentRole >= unpromoted && own.promotable && own.parent !== null
@@ -121,9 +137,9 @@ export function applyWithPrimitive(given2: Work_, dependent: number, primary: nu
     (c.primaryRole === unknown_ ||
       c.primaryRole === itemAt(given2.resources, roleHolder(given2, primary), '62:57').next)
   if (resource.assigned || !fits) {
-    return Applied$({ work: given2, delta: 0 })
+    return ColocationResult$({ work: given2, delta: 0 })
   }
-  return Applied$({
+  return ColocationResult$({
     work: applyToNodeScores(given2, dependent, itemAt(given2.resources, primary, '64:69').place, c),
     delta: 0,
   })
@@ -133,7 +149,12 @@ export function applyWithPrimitive(given2: Work_, dependent: number, primary: nu
  * Updates the dependent's scores for a primary that is assigned to `primaryNode`. An optional colocation is skipped if it would
  * leave no allowed node.
  */
-export function applyToNodeScores(given2: Work_, r: number, primaryNode: number | null, c: Pull): Work_ {
+export function applyToNodeScores(
+  given2: SchedulerState,
+  r: number,
+  primaryNode: number | null,
+  c: ResolvedColocation,
+): SchedulerState {
   if (primaryNode === null && c.score < 0) {
     return given2
   }
@@ -156,7 +177,13 @@ export function applyToNodeScores(given2: Work_, r: number, primaryNode: number 
  * The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
  * the primary has no node, the score is subtracted everywhere.
  */
-export function colocatedScore(work: Work_, score: number, h: number, primaryNode: number | null, c: Pull): number {
+export function colocatedScore(
+  work: SchedulerState,
+  score: number,
+  h: number,
+  primaryNode: number | null,
+  c: ResolvedColocation,
+): number {
   if (primaryNode === null) return plus(negate(c.score), score)
   return h === primaryNode && c.attribute === '#uname' ||
     c.attribute !== '#uname' &&
@@ -166,14 +193,19 @@ export function colocatedScore(work: Work_, score: number, h: number, primaryNod
 }
 
 /** Applies a colocation to the promotion priority of an assigned instance. */
-export function applyToPriority(given2: Work_, r: number, primary: number, c: Pull): Applied {
+export function applyToPriority(
+  given2: SchedulerState,
+  r: number,
+  primary: number,
+  c: ResolvedColocation,
+): ColocationResult {
   const resource = itemAt(given2.resources, r, '105:18')
   const other = itemAt(given2.resources, primary, '106:15')
   const wrongRole = other.place !== null &&
     c.primaryRole !== unknown_ &&
     c.primaryRole !== itemAt(given2.resources, roleHolder(given2, primary), '110:28').next
   if (resource.place === null || wrongRole) {
-    return Applied$({ work: given2, delta: 0 })
+    return ColocationResult$({ work: given2, delta: 0 })
   }
   const there = containerNode(given2, resource.place) ?? -1
   const colocatedHere: boolean = given(
@@ -189,7 +221,7 @@ export function applyToPriority(given2: Work_, r: number, primary: number, c: Pu
   const delta: number = colocatedHere
     ? c.dependentRole === unpromoted ? negate(c.score) : c.score
     : c.score >= infinity && c.dependentRole === promoted ? negate(infinity) : 0
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   work = alter(work, {
     resources: replaceAt(
       work.resources,
@@ -198,19 +230,24 @@ export function applyToPriority(given2: Work_, r: number, primary: number, c: Pu
       '124:3',
     ),
   })
-  return Applied$({ work, delta })
+  return ColocationResult$({ work, delta })
 }
 
 /**
  * Applies a colocation with a clone: with the instances in a role, with one interleaved instance, or with all instances.
  */
-export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull): Applied {
+export function applyWithClone(
+  given2: SchedulerState,
+  r: number,
+  clone: number,
+  c: ResolvedColocation,
+): ColocationResult {
   return nested(
     () => {
       const resource = itemAt(given2.resources, r, '130:18')
       if (itemAt(given2.resources, clone, '131:6').promotable && c.primaryRole !== unknown_) {
         if (!resource.assigned) {
-          return Applied$({ work: applyRoleToNodeScores(given2, r, clone, c), delta: 0 })
+          return ColocationResult$({ work: applyRoleToNodeScores(given2, r, clone, c), delta: 0 })
         }
         if (c.dependentRole === promoted) {
           return applyRoleToPriority(given2, r, clone, c)
@@ -219,7 +256,10 @@ export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull)
       if (interleaves(given2, c)) {
         const i = compatibleInstance(given2, r, clone, unknown_, false)
         if (i !== null) return applyColocation(given2, r, i, c)
-        return Applied$({ work: c.score >= infinity ? assignTo(given2, r, null, true, true) : given2, delta: 0 })
+        return ColocationResult$({
+          work: c.score >= infinity ? assignTo(given2, r, null, true, true) : given2,
+          delta: 0,
+        })
       }
       if (c.score >= infinity) {
         const primaryNodes = setOf<number | null>(
@@ -227,12 +267,12 @@ export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull)
             i2 => assignedNodeOf(given2, i2)
           ),
         )
-        return Applied$({ work: restrictToNodes(given2, r, primaryNodes, c), delta: 0 })
+        return ColocationResult$({ work: restrictToNodes(given2, r, primaryNodes, c), delta: 0 })
       }
-      let all: Applied = Applied$({ work: given2, delta: 0 })
+      let all: ColocationResult = ColocationResult$({ work: given2, delta: 0 })
       for (const i3 of itemAt(given2.resources, clone, '153:12').members.items) {
         const one = applyWithPrimary(all.work, r, i3, c)
-        all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
+        all = ColocationResult$({ work: one.work, delta: plus(all.delta, one.delta) })
       }
       return all
     },
@@ -241,20 +281,28 @@ export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull)
 }
 
 /** Applies a colocation with a bundle, which is located where its containers are. */
-export function applyWithBundle(given2: Work_, r: number, bundle: number, c: Pull): Applied {
+export function applyWithBundle(
+  given2: SchedulerState,
+  r: number,
+  bundle: number,
+  c: ResolvedColocation,
+): ColocationResult {
   return nested(
     () => {
       const dependent = itemAt(given2.resources, c.dependent, '162:19').sort
       if (dependent === 'Clone' || dependent === 'Bundle') {
         const i = compatibleInstance(given2, r, bundle, unknown_, false)
         if (i !== null) return applyColocation(given2, r, i, c)
-        return Applied$({ work: c.score >= infinity ? assignTo(given2, r, null, true, true) : given2, delta: 0 })
+        return ColocationResult$({
+          work: c.score >= infinity ? assignTo(given2, r, null, true, true) : given2,
+          delta: 0,
+        })
       }
       if (c.score < infinity) {
-        let all: Applied = Applied$({ work: given2, delta: 0 })
+        let all: ColocationResult = ColocationResult$({ work: given2, delta: 0 })
         for (const i2 of containers(given2, bundle).items) {
           const one = applyWithPrimary(all.work, r, i2, c)
-          all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
+          all = ColocationResult$({ work: one.work, delta: plus(all.delta, one.delta) })
         }
         return all
       }
@@ -264,21 +312,26 @@ export function applyWithBundle(given2: Work_, r: number, bundle: number, c: Pul
             (c.primaryRole !== promoted || itemAt(given2.resources, roleHolder(given2, i3), '182:41').next === promoted)
         ).map(i3 => itemAt(given2.resources, i3, '179:5').place),
       )
-      return Applied$({ work: restrictToNodes(given2, r, primaryNodes, c), delta: 0 })
+      return ColocationResult$({ work: restrictToNodes(given2, r, primaryNodes, c), delta: 0 })
     },
     '161:1',
   )
 }
 
 /** Bans a resource from all nodes except `primaryNodes`. */
-export function restrictToNodes(work: Work_, r: number, primaryNodes: SortedSet<number | null>, c: Pull): Work_ {
+export function restrictToNodes(
+  work: SchedulerState,
+  r: number,
+  primaryNodes: SortedSet<number | null>,
+  c: ResolvedColocation,
+): SchedulerState {
   return replaceScores(work, r, onlyOn(itemAt(work.resources, r, '189:33').scores, primaryNodes), c.name)
 }
 
 /**
  * Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
  */
-export function interleaves(work: Work_, c: Pull): boolean {
+export function interleaves(work: SchedulerState, c: ResolvedColocation): boolean {
   return (itemAt(work.resources, c.dependent, '193:4').sort === 'Clone' ||
     itemAt(work.resources, c.dependent, '193:52').sort === 'Bundle') &&
     interleaved(work, c.dependent) &&
@@ -290,7 +343,12 @@ export function interleaves(work: Work_, c: Pull): boolean {
  * on the nodes that match theirs. INFINITY adds each instance's own score on its node and bans the other nodes, unless both roles are
  * Promoted: that restricts only the promotion (see `applyRoleToPriority`).
  */
-export function applyRoleToNodeScores(given2: Work_, r: number, clone: number, c: Pull): Work_ {
+export function applyRoleToNodeScores(
+  given2: SchedulerState,
+  r: number,
+  clone: number,
+  c: ResolvedColocation,
+): SchedulerState {
   const instances = new List<number>(
     itemAt(given2.resources, clone, '203:14').members.items.filter(
       i => assignedNodeOf(given2, i) !== null && nextRoleOf(given2, i) === c.primaryRole
@@ -332,7 +390,7 @@ export function applyRoleToNodeScores(given2: Work_, r: number, clone: number, c
 }
 
 /** The score of an instance, or of its first member, on its assigned node. */
-export function scoreOnAssignedNode(work: Work_, i: number): number {
+export function scoreOnAssignedNode(work: SchedulerState, i: number): number {
   let r: number = i
   for (let turn = 0; size(itemAt(work.resources, r, '242:9').members) !== 0; turn++) {
     round(turn, 10, '242:3')
@@ -347,13 +405,18 @@ export function scoreOnAssignedNode(work: Work_, i: number): number {
  * Adds the colocation's score to the promotion priority of `r` if it has a partner instance. Without one, a mandatory colocation
  * prevents its promotion.
  */
-export function applyRoleToPriority(given2: Work_, r: number, clone: number, c: Pull): Applied {
+export function applyRoleToPriority(
+  given2: SchedulerState,
+  r: number,
+  clone: number,
+  c: ResolvedColocation,
+): ColocationResult {
   const other = partnerInstance(given2, r, clone, c.primaryRole, c.attribute)
   if (other === null && c.score < infinity) {
-    return Applied$({ work: given2, delta: 0 })
+    return ColocationResult$({ work: given2, delta: 0 })
   }
   const delta: number = other === null ? negate(infinity) : c.score
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   work = alter(work, {
     resources: replaceAt(
       work.resources,
@@ -364,13 +427,19 @@ export function applyRoleToPriority(given2: Work_, r: number, clone: number, c: 
       '256:3',
     ),
   })
-  return Applied$({ work, delta })
+  return ColocationResult$({ work, delta })
 }
 
 /**
  * The instance of a clone that has the role and is on the node of `r`, or on a node that matches it in the attribute.
  */
-export function partnerInstance(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
+export function partnerInstance(
+  work: SchedulerState,
+  r: number,
+  clone: number,
+  role: number,
+  attribute: string,
+): number | null {
   const p = assignedNodeOf(work, r)
   if (p !== null) {
     if (attribute !== '#uname') {
@@ -388,3 +457,7 @@ export function partnerInstance(work: Work_, r: number, clone: number, role: num
     return compatibleInstance(work, r, clone, role, false)
   }
 }
+
+// The serialised names, for programs that import them.
+export type Applied = ColocationResult
+export const AppliedShape = ColocationResultShape

@@ -9,7 +9,7 @@ import { addScore } from '../../policy/assign/node-scores.ts'
 import { addPromotionScores, chooseRoles } from '../../policy/assign/promotion.ts'
 import { sortedInstances, sortedResources } from '../../policy/assign/ranking.ts'
 import { banInsufficientCapacity } from '../../policy/assign/utilization.ts'
-import type { Sort } from '../../policy/cib.ts'
+import type { ResourceVariant } from '../../policy/cib.ts'
 import {
   addColocation,
   addDependentScores,
@@ -20,10 +20,10 @@ import {
 } from '../../policy/constraints/colocations.ts'
 import { infinity } from '../../policy/scores.ts'
 import {
-  type Pull,
   type Replica,
-  type Shown,
-  type Work_,
+  type ResolvedColocation,
+  type SchedulerState,
+  type ScoreSnapshot,
   activeNodeOf,
   assignedNodesOf,
   available,
@@ -45,13 +45,13 @@ import { cloneMax, cloneNodeMax } from '../../policy/unpack/resources.ts'
 const file = 'spec/policy/assign/assign.mu'
 const { div, int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-const Shown$ = maker<Shown>('sort', 'resource', 'scores')
+const ScoreSnapshot$ = maker<ScoreSnapshot>('sort', 'resource', 'scores')
 
 /**
  * Assigns all resources. Connection resources come first, because they decide which remote and guest nodes are available.
  */
-export function assignResources(work: Work_): Work_ {
-  let work2: Work_ = work
+export function assignResources(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   if (work2.options.placement !== 'ByScore') {
     work2 = alter(work2, { top: sortedResources(work2) })
   }
@@ -67,7 +67,7 @@ export function assignResources(work: Work_): Work_ {
 }
 
 /** The target of a partial migration, which a connection resource prefers. */
-export function migrationTarget(work: Work_, r: number): number | null {
+export function migrationTarget(work: SchedulerState, r: number): number | null {
   const m = itemAt(work.resources, r, '35:64').migration
   if (m !== null) return m.target
   return null
@@ -77,7 +77,12 @@ export function migrationTarget(work: Work_, r: number): number | null {
  * Assigns a resource; an unassigned parent of a primitive is assigned in its place. `preferred` is chosen if no node has a
  * higher score. With `stopIfUnassigned`, a resource that fits on no node is stopped.
  */
-export function assign(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
+export function assign(
+  work: SchedulerState,
+  r: number,
+  preferred: number | null,
+  stopIfUnassigned: boolean,
+): SchedulerState {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '43:18')
@@ -107,10 +112,15 @@ export function assign(work: Work_, r: number, preferred: number | null, stopIfU
 /**
  * Applies mandatory colocations, then optional ones, and chooses the best node. An unmanaged resource stays where it is.
  */
-export function assignPrimitive(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
+export function assignPrimitive(
+  work: SchedulerState,
+  r: number,
+  preferred: number | null,
+  stopIfUnassigned: boolean,
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '60:3'), { busy: true }), '60:3'),
       })
@@ -194,16 +204,16 @@ export function assignPrimitive(work: Work_, r: number, preferred: number | null
 }
 
 /** Records the current scores of a resource and its members for display. */
-export function recordScores(given2: Work_, r: number, variant: Sort): Work_ {
+export function recordScores(given2: SchedulerState, r: number, variant: ResourceVariant): SchedulerState {
   return nested(
     () => {
       if (itemAt(given2.resources, r, '109:6').removed) {
         return given2
       }
-      let work: Work_ = alter(given2, {
+      let work: SchedulerState = alter(given2, {
         shown: append(
           given2.shown,
-          Shown$({ sort: variant, resource: r, scores: itemAt(given2.resources, r, '113:60').scores }),
+          ScoreSnapshot$({ sort: variant, resource: r, scores: itemAt(given2.resources, r, '113:60').scores }),
         ),
       })
       for (const m of itemAt(work.resources, r, '116:12').members.items) {
@@ -219,12 +229,12 @@ export function recordScores(given2: Work_, r: number, variant: Sort): Work_ {
  * Assigns the primary of a colocation, and applies the colocation to the dependent `r`. A colocation for the promoted role, or
  * with a finite negative score, is undone if it would leave no allowed node.
  */
-export function applyThisWith(given2: Work_, r: number, c: Pull): Work_ {
+export function applyThisWith(given2: SchedulerState, r: number, c: ResolvedColocation): SchedulerState {
   return nested(
     () => {
       const work = assign(given2, c.primary, null, true)
       const oldScores = itemAt(work.resources, r, '124:19').scores
-      let next: Work_ = applyColocation(work, r, c.primary, c).work
+      let next: SchedulerState = applyColocation(work, r, c.primary, c).work
       const revocable = c.dependentRole >= promoted || c.score < 0 && c.score > negate(infinity)
       if (revocable && !anyNodeAllowed(next, itemAt(next.resources, r, '127:45').scores)) {
         next = alter(next, {
@@ -246,7 +256,7 @@ export function applyThisWith(given2: Work_, r: number, c: Pull): Work_ {
  * Chooses the node with the highest score; `ranksBefore` breaks ties. An available `preferred` node wins if its score is as high and
  * not negative. Otherwise the current node wins a tie at a positive score, except for instances of unique clones.
  */
-export function chooseNode(work: Work_, r: number, preferred: number | null): number | null {
+export function chooseNode(work: SchedulerState, r: number, preferred: number | null): number | null {
   const resource = itemAt(work.resources, r, '136:18')
   const scores = resource.scores
   const currentNode = activeNodeOf(work, r)
@@ -304,7 +314,7 @@ export function chooseNode(work: Work_, r: number, preferred: number | null): nu
  * Whether node `h` ranks before `than` when their scores are equal: by free capacity (balanced only), then fewer assigned
  * resources, then being the current node, then name. The minimal strategy uses only the name.
  */
-export function ranksBefore(work: Work_, h: number, than: number, currentNode: number | null): boolean {
+export function ranksBefore(work: SchedulerState, h: number, than: number, currentNode: number | null): boolean {
   const one = itemAt(work.hosts, h, '183:13')
   const other = itemAt(work.hosts, than, '184:15')
   if (work.options.placement === 'Minimal') {
@@ -319,10 +329,15 @@ export function ranksBefore(work: Work_, h: number, than: number, currentNode: n
   return currentNode === h || currentNode !== than && compare(one.name, other.name) < 0
 }
 
-export function assignGroup(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
+export function assignGroup(
+  work: SchedulerState,
+  r: number,
+  preferred: number | null,
+  stopIfUnassigned: boolean,
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '194:3'), { busy: true }), '194:3'),
       })
@@ -368,10 +383,15 @@ export function assignGroup(work: Work_, r: number, preferred: number | null, st
  * Assigns the primaries of a clone's colocations, adds its dependents' preferences, assigns its instances and chooses their
  * roles.
  */
-export function assignClone(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
+export function assignClone(
+  work: SchedulerState,
+  r: number,
+  preferred: number | null,
+  stopIfUnassigned: boolean,
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '207:3'), { busy: true }), '207:3'),
       })
@@ -419,10 +439,15 @@ export function assignClone(work: Work_, r: number, preferred: number | null, st
 /**
  * Assigns the containers, then the other parts of each replica, and finally the inner clone, which chooses the roles.
  */
-export function assignBundle(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
+export function assignBundle(
+  work: SchedulerState,
+  r: number,
+  preferred: number | null,
+  stopIfUnassigned: boolean,
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = alter(work2, {
         resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '224:3'), { busy: true }), '224:3'),
       })
@@ -469,14 +494,14 @@ export function assignBundle(work: Work_, r: number, preferred: number | null, s
 }
 
 export function assignReplica(
-  work: Work_,
+  work: SchedulerState,
   replica: Replica,
   preferred: number | null,
   stopIfUnassigned: boolean,
-): Work_ {
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       const a = replica.address
       if (a !== null) {
         work2 = assign(work2, a, preferred, stopIfUnassigned)
@@ -498,7 +523,7 @@ export function assignReplica(
 /**
  * If a container is assigned to a remote node, colocates the container's connection with that node's connection.
  */
-export function colocateNestedConnection(work: Work_, connection: number, container: number): Work_ {
+export function colocateNestedConnection(work: SchedulerState, connection: number, container: number): SchedulerState {
   const h = itemAt(work.resources, container, '257:27').place
   if (h !== null) {
     const other = itemAt(work.hosts, h, '258:20').connection
@@ -512,10 +537,15 @@ export function colocateNestedConnection(work: Work_, connection: number, contai
  * Assigns a bundled instance to its own bundle node, with a score of INFINITY unless it has reached its migration-threshold
  * there.
  */
-export function assignBundledInstance(work: Work_, i: number, bundleNode: number, stopIfUnassigned: boolean): Work_ {
+export function assignBundledInstance(
+  work: SchedulerState,
+  i: number,
+  bundleNode: number,
+  stopIfUnassigned: boolean,
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       const scores = itemAt(work2.resources, i, '268:16').scores
       const atThreshold = reachedThreshold(work2, i, bundleNode)
       work2 = alter(work2, {
@@ -562,10 +592,10 @@ export function assignBundledInstance(work: Work_, i: number, bundleNode: number
  * Assigns the instances of a clone or bundle. Active instances first keep their nodes, up to an even share per node. The others
  * are then assigned until clone-max is reached.
  */
-export function assignInstances(work: Work_, r: number, all: List<number>): Work_ {
+export function assignInstances(work: SchedulerState, r: number, all: List<number>): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
@@ -624,7 +654,7 @@ export function assignInstances(work: Work_, r: number, all: List<number>): Work
 /**
  * The current node of an instance, if the instance has not failed and the node is available and below its even share.
  */
-export function preferredCurrentNode(work: Work_, r: number, i: number, evenShare: number): number | null {
+export function preferredCurrentNode(work: SchedulerState, r: number, i: number, evenShare: number): number | null {
   const h = activeNodeOf(work, i)
   if (h !== null) {
     if (!itemAt(work.resources, i, '318:21').failed &&
@@ -639,10 +669,16 @@ export function preferredCurrentNode(work: Work_, r: number, i: number, evenShar
 }
 
 /** Assigns one instance, after banning it from nodes that are unavailable, full, or not allowed for its parent. */
-export function assignInstance(work: Work_, r: number, i: number, preferred: number | null, maxPerNode: number): Work_ {
+export function assignInstance(
+  work: SchedulerState,
+  r: number,
+  i: number,
+  preferred: number | null,
+  maxPerNode: number,
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       const parent = itemAt(work2.resources, r, '325:16')
       const instance = itemAt(work2.resources, i, '326:18')
       const nodes = work2.hosts
@@ -678,8 +714,8 @@ export function assignInstance(work: Work_, r: number, i: number, preferred: num
   )
 }
 
-export function countInstance(work: Work_, r: number, h: number): Work_ {
-  let work2: Work_ = work
+export function countInstance(work: SchedulerState, r: number, h: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
@@ -703,16 +739,16 @@ export function countInstance(work: Work_, r: number, h: number): Work_ {
  * reserved for one of the `remaining` instances (it stays in `counts` until the loop ends), and the attempt is repeated.
  */
 export function assignToCurrentNode(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   i: number,
   h: number,
   maxPerNode: number,
   remaining: number,
-): Work_ {
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       if ((itemAt(itemAt(work2.resources, i, '355:6').scores, h, '355:6') ?? -1) < 0) {
         return work2
       }

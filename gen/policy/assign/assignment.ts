@@ -20,8 +20,8 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet } from '../../../src/core/value.ts'
 import { infinity } from '../../policy/scores.ts'
 import {
-  type Host,
-  type Work_,
+  type SchedulerNode,
+  type SchedulerState,
   assignedNodeOf,
   available,
   nextRoleOf,
@@ -44,15 +44,15 @@ const { int, itemAt, nested, replaceAt } = partialOps(file)
  * have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
  */
 export function assignTo(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   node: number | null,
   forced: boolean,
   stopIfUnassigned: boolean,
-): Work_ {
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       if (size(itemAt(work2.resources, r, '11:6').members) !== 0) {
         for (const m of itemAt(work2.resources, r, '12:14').members.items) {
           work2 = assignTo(work2, m, node, forced, stopIfUnassigned)
@@ -78,8 +78,8 @@ export function assignTo(
 }
 
 /** Records an assignment, and subtracts the resource's utilization from the node's capacity. */
-export function recordAssignment(work: Work_, r: number, h: number): Work_ {
-  let work2: Work_ = work
+export function recordAssignment(work: SchedulerState, r: number, h: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '30:3'), { place: h }), '30:3'),
   })
@@ -114,8 +114,8 @@ export function recordAssignment(work: Work_, r: number, h: number): Work_ {
 }
 
 /** Sets the next role to Stopped. Existing stops become required, and starts and recurring actions unrunnable. */
-export function stopUnassigned(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function stopUnassigned(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { next: stopped }), '42:3'),
   })
@@ -135,10 +135,10 @@ export function stopUnassigned(work: Work_, r: number): Work_ {
 }
 
 /** Undoes the assignment of a resource and its members. */
-export function unassign(work: Work_, r: number): Work_ {
+export function unassign(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       for (const m of itemAt(work2.resources, r, '55:12').members.items) {
         work2 = unassign(work2, m)
       }
@@ -186,7 +186,7 @@ export function unassign(work: Work_, r: number): Work_ {
   )
 }
 
-export function anyBlocked(work: Work_, r: number): boolean {
+export function anyBlocked(work: SchedulerState, r: number): boolean {
   return nested(
     () => {
       return itemAt(work.resources, r, '69:3').blocked ||
@@ -197,16 +197,16 @@ export function anyBlocked(work: Work_, r: number): boolean {
 }
 
 /** The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node. */
-export function singleNodeOf(work: Work_, r: number, useCurrent: boolean): number | null {
+export function singleNodeOf(work: SchedulerState, r: number, useCurrent: boolean): number | null {
   return useCurrent ? singleActiveNode(work, r) : assignedNodeOf(work, r)
 }
 
-export function singleActiveNode(work: Work_, r: number): number | null {
+export function singleActiveNode(work: SchedulerState, r: number): number | null {
   const all = activeOn(work, r)
   return size(all) === 1 ? first(all) : null
 }
 
-export function activeOn(work: Work_, r: number): SortedSet<number> {
+export function activeOn(work: SchedulerState, r: number): SortedSet<number> {
   return nested(
     () => {
       let all: SortedSet<number> = size(itemAt(work.resources, r, '81:26').members) === 0
@@ -226,7 +226,7 @@ export function activeOn(work: Work_, r: number): SortedSet<number> {
  * first. `useCurrent` selects current nodes and roles instead of assigned ones.
  */
 export function compatibleInstance(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   clone: number,
   role: number,
@@ -250,7 +250,13 @@ export function compatibleInstance(
 }
 
 /** The first unblocked instance on node `h` that has the role; `unknown` matches any role. */
-export function instanceAt(work: Work_, clone: number, h: number, role: number, useCurrent: boolean): number | null {
+export function instanceAt(
+  work: SchedulerState,
+  clone: number,
+  h: number,
+  role: number,
+  useCurrent: boolean,
+): number | null {
   return first(
     new List<number>(
       instancesIn(work, clone).items.filter(
@@ -263,7 +269,7 @@ export function instanceAt(work: Work_, clone: number, h: number, role: number, 
 }
 
 /** The allowed nodes, best first. */
-export function rankedNodes(work: Work_, scores: List<number | null>): List<number> {
+export function rankedNodes(work: SchedulerState, scores: List<number | null>): List<number> {
   return new List<number>(
     sortBy(
       indices(scores).items.filter(h => itemAt(scores, h, '121:11') !== null),
@@ -279,11 +285,11 @@ export function rankedNodes(work: Work_, scores: List<number | null>): List<numb
 /**
  * The sort key for nodes with equal scores: more free capacity first (balanced only), then fewer resources (except minimal).
  */
-export function loadKey(work: Work_, h: number): List<number> {
+export function loadKey(work: SchedulerState, h: number): List<number> {
   const it = work.options.placement
   if (it === 'Minimal') return List.of<number>()
   if (it === 'Balanced') return List.of<number>(
-    size(new List<Host>(work.hosts.items.filter(o => hasMoreCapacity(o, itemAt(work.hosts, h, '128:69'))))),
+    size(new List<SchedulerNode>(work.hosts.items.filter(o => hasMoreCapacity(o, itemAt(work.hosts, h, '128:69'))))),
     itemAt(work.hosts, h, '128:87').load,
   )
   return List.of<number>(itemAt(work.hosts, h, '129:9').load)
@@ -292,7 +298,7 @@ export function loadKey(work: Work_, h: number): List<number> {
 /**
  * Whether `one` has more free capacity than `other`, by a majority of the utilization attributes in which they differ.
  */
-export function hasMoreCapacity(one: Host, other: Host): boolean {
+export function hasMoreCapacity(one: SchedulerNode, other: SchedulerNode): boolean {
   let more: number = 0
   for (const attribute of union(keysOf(one.free), keysOf(other.free)).items) {
     const a = get(one.free, attribute) ?? 0

@@ -4,7 +4,7 @@ import { abs, alter, append, concat, indices, negate } from '../../../src/core/o
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, same } from '../../../src/core/value.ts'
 import { infinity, plus } from '../../policy/scores.ts'
-import type { Reason, Shift, Work_ } from '../../policy/state.ts'
+import type { SchedulerState, ScoreChange, ScoreReason } from '../../policy/state.ts'
 
 /**
  * Changes the node scores of resources, and logs each change with a reason so that a placement can be explained. Scores add up
@@ -14,16 +14,22 @@ import type { Reason, Shift, Work_ } from '../../policy/state.ts'
 const file = 'spec/policy/assign/node-scores.mu'
 const { int, itemAt, nested, replaceAt } = partialOps(file)
 
-const Reason$ = maker<Reason>('resource', 'host', 'score', 'because')
-const OnOne$ = maker<Shift>('kind', 'reason')
-const OnAll$ = maker<Shift>('kind', 'resource', 'old', 'new', 'because')
+const ScoreReason$ = maker<ScoreReason>('resource', 'host', 'score', 'because')
+const OnOne$ = maker<ScoreChange>('kind', 'reason')
+const OnAll$ = maker<ScoreChange>('kind', 'resource', 'old', 'new', 'because')
 
 /**
  * Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
  * assigned node.
  */
-export function addScore(work: Work_, r: number, node: number | null, amount: number, because: string): Work_ {
-  let work2: Work_ = work
+export function addScore(
+  work: SchedulerState,
+  r: number,
+  node: number | null,
+  amount: number,
+  because: string,
+): SchedulerState {
+  let work2: SchedulerState = work
   work2 = addScoreRecursively(work2, r, node, amount, because)
   if (node === null && amount <= negate(infinity)) {
     work2 = alter(work2, {
@@ -34,15 +40,15 @@ export function addScore(work: Work_, r: number, node: number | null, amount: nu
 }
 
 export function addScoreRecursively(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   node: number | null,
   amount: number,
   because: string,
-): Work_ {
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       for (const m of itemAt(work2.resources, r, '15:12').members.items) {
         work2 = addScoreRecursively(work2, m, node, amount, because)
       }
@@ -59,8 +65,14 @@ export function addScoreRecursively(
  * Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
  * or a cluster node that is offline or shutting down.
  */
-export function addNodeScore(work: Work_, r: number, h: number, amount: number, because: string): Work_ {
-  let work2: Work_ = work
+export function addNodeScore(
+  work: SchedulerState,
+  r: number,
+  h: number,
+  amount: number,
+  because: string,
+): SchedulerState {
+  let work2: SchedulerState = work
   const before2 = itemAt(itemAt(work2.resources, r, '24:16').scores, h, '24:16')
   const node = itemAt(work2.hosts, h, '25:14')
   const usual: number = node.closed
@@ -83,7 +95,7 @@ export function addNodeScore(work: Work_, r: number, h: number, amount: number, 
     work2 = alter(work2, {
       shifts: append(
         work2.shifts,
-        OnOne$({ kind: 'OnOne', reason: Reason$({ resource: r, host: h, score: amount, because }) }),
+        OnOne$({ kind: 'OnOne', reason: ScoreReason$({ resource: r, host: h, score: amount, because }) }),
       ),
     })
   }
@@ -91,17 +103,22 @@ export function addNodeScore(work: Work_, r: number, h: number, amount: number, 
 }
 
 /** Sets a resource's score to -INFINITY on all nodes. */
-export function banEverywhere(work: Work_, r: number, because: string): Work_ {
+export function banEverywhere(work: SchedulerState, r: number, because: string): SchedulerState {
   return replaceScores(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
 }
 
 /** Replaces all scores of a resource. */
-export function replaceScores(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
+export function replaceScores(
+  given2: SchedulerState,
+  r: number,
+  scores: List<number | null>,
+  because: string,
+): SchedulerState {
   const old = itemAt(given2.resources, r, '46:13').scores
   if (same(old, scores)) {
     return given2
   }
-  let work: Work_ = alter(given2, {
+  let work: SchedulerState = alter(given2, {
     shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
   })
   work = alter(work, {
@@ -111,8 +128,8 @@ export function replaceScores(given2: Work_, r: number, scores: List<number | nu
 }
 
 /** All logged contributions to a resource's scores, in order. */
-export function reasonsOf(work: Work_, r: number): List<Reason> {
-  let all: List<Reason> = List.of<Reason>()
+export function reasonsOf(work: SchedulerState, r: number): List<ScoreReason> {
+  let all: List<ScoreReason> = List.of<ScoreReason>()
   for (const change of work.shifts.items) {
     matched: {
       if (change.kind === 'OnOne') {
@@ -127,9 +144,9 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
         if (owner === r) {
           all = concat(
             all,
-            new List<Reason>(
+            new List<ScoreReason>(
               indices(old).items.filter(h => itemAt(old, h, '64:19') !== itemAt(scores, h, '64:29')).map(
-                h => Reason$({
+                h => ScoreReason$({
                   resource: r,
                   host: h,
                   score: scoreDelta(itemAt(old, h, '62:65') ?? 0, itemAt(scores, h, '62:78') ?? 0),

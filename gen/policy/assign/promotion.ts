@@ -21,7 +21,7 @@ import { addScore } from '../../policy/assign/node-scores.ts'
 import { sortedInstances } from '../../policy/assign/ranking.ts'
 import type { Promotion } from '../../policy/cib.ts'
 import {
-  type Spread,
+  type PropagationMode,
   influences,
   propagatedScores,
   thisWithColocations,
@@ -30,8 +30,8 @@ import {
 import { ticketForbidsPromotion } from '../../policy/constraints/tickets.ts'
 import { infinity, plus, weightOf } from '../../policy/scores.ts'
 import {
-  type Chosen,
-  type Work_,
+  type PromotionChoice,
+  type SchedulerState,
   activeNodeOf,
   assignedNodeOf,
   available,
@@ -56,11 +56,11 @@ import { textValue } from '../../policy/values.ts'
 const file = 'spec/policy/assign/promotion.mu'
 const { int, itemAt, nested, replaceAt, sum } = partialOps(file)
 
-const Chosen$ = maker<Chosen>('resource', 'host', 'score')
-const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
+const PromotionChoice$ = maker<PromotionChoice>('resource', 'host', 'score')
+const PropagationMode$ = maker<PropagationMode>('upwards', 'active', 'gentle')
 
 /** The promotion score of an instance on a node, summed over members for a group, or None if there is none. */
-export function promotionScore(work: Work_, r: number, h: number): number | null {
+export function promotionScore(work: SchedulerState, r: number, h: number): number | null {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '19:18')
@@ -91,7 +91,7 @@ export function promotionScore(work: Work_, r: number, h: number): number | null
 /**
  * The node whose attributes hold the promotion score. With container-attribute-target=host, that is the container's node.
  */
-export function attributeNode(work: Work_, r: number, h: number): number {
+export function attributeNode(work: SchedulerState, r: number, h: number): number {
   const resource = itemAt(work.resources, r, '34:18')
   if (textValue(resource.meta, 'container-attribute-target', '') !== 'host') {
     return h
@@ -105,7 +105,7 @@ export function attributeNode(work: Work_, r: number, h: number): number {
  * Whether a promotion score on a node applies to `r`. It must be allowed there, and be active or probed there or not yet probed
  * anywhere. For an anonymous clone, another instance's probe suffices if no instance is active on the node.
  */
-export function promotionScoreApplies(work: Work_, r: number, h: number): boolean {
+export function promotionScoreApplies(work: SchedulerState, r: number, h: number): boolean {
   const resource = itemAt(work.resources, r, '45:18')
   if ((itemAt(resource.scores, h, '46:6') ?? -1) < 0) {
     return false
@@ -131,7 +131,7 @@ export function promotionScoreApplies(work: Work_, r: number, h: number): boolea
 }
 
 /** The primitives within a resource. */
-export function primitivesIn(work: Work_, r: number): List<number> {
+export function primitivesIn(work: SchedulerState, r: number): List<number> {
   return nested(
     () => {
       if (size(itemAt(work.resources, r, '59:6').members) === 0) {
@@ -150,8 +150,8 @@ export function primitivesIn(work: Work_, r: number): List<number> {
 /**
  * Before assignment, adds positive promotion scores to the instances' node scores, and raises their priorities to match.
  */
-export function addPromotionScores(work: Work_, clone: number): Work_ {
-  let work2: Work_ = work
+export function addPromotionScores(work: SchedulerState, clone: number): SchedulerState {
+  let work2: SchedulerState = work
   const nodes = new List<number>(
     indices(work2.hosts).items.filter(
       h => available(itemAt(work2.hosts, h, '70:21')) &&
@@ -197,8 +197,8 @@ export function addPromotionScores(work: Work_, clone: number): Work_ {
 }
 
 /** After assignment, ranks the instances and promotes the best eligible ones, up to promoted-max. */
-export function chooseRoles(work: Work_, clone: number): Work_ {
-  let work2: Work_ = work
+export function chooseRoles(work: SchedulerState, clone: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
@@ -216,7 +216,7 @@ export function chooseRoles(work: Work_, clone: number): Work_ {
     const resource = itemAt(work2.resources, i2, '88:20')
     const assignedNode = assignedNodeOf(work2, i2)
     work2 = alter(work2, {
-      chosen: append(work2.chosen, Chosen$({ resource: i2, host: assignedNode, score: resource.promotion })),
+      chosen: append(work2.chosen, PromotionChoice$({ resource: i2, host: assignedNode, score: resource.promotion })),
     })
     const eligible = resource.promotion >= 0 &&
       (count < promotedMax(work2, clone) || !itemAt(work2.resources, clone, '95:84').managed)
@@ -250,7 +250,7 @@ export function chooseRoles(work: Work_, clone: number): Work_ {
 /**
  * Whether an instance may be promoted on its assigned node. An unmanaged one only keeps a promoted role that it already has.
  */
-export function mayPromote(work: Work_, clone: number, r: number): boolean {
+export function mayPromote(work: SchedulerState, clone: number, r: number): boolean {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '110:18')
@@ -276,17 +276,17 @@ export function mayPromote(work: Work_, clone: number, r: number): boolean {
 }
 
 /** False for a guest node whose container is not assigned to any node. */
-export function guestWillRun(work: Work_, h: number): boolean {
+export function guestWillRun(work: SchedulerState, h: number): boolean {
   const c = containerOf(work, h)
   if (c !== null) return itemAt(work.resources, c, '128:14').place !== null
   return true
 }
 
 /** Sets the next role to Promoted, unless it is already decided. */
-export function setNextPromoted(work: Work_, r: number): Work_ {
+export function setNextPromoted(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       if (itemAt(work2.resources, r, '134:6').next === unknown_) {
         work2 = alter(work2, {
           resources: replaceAt(
@@ -307,10 +307,10 @@ export function setNextPromoted(work: Work_, r: number): Work_ {
 }
 
 /** Sets the next role of an instance that is not promoted: Unpromoted, or Stopped if it has no node. */
-export function setNextUnpromoted(work: Work_, r: number): Work_ {
+export function setNextUnpromoted(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
@@ -330,7 +330,7 @@ export function setNextUnpromoted(work: Work_, r: number): Work_ {
   )
 }
 
-export function hasNoNode(work: Work_, r: number): boolean {
+export function hasNoNode(work: SchedulerState, r: number): boolean {
   return nested(
     () => {
       return size(itemAt(work.resources, r, '145:6').members) === 0
@@ -342,10 +342,10 @@ export function hasNoNode(work: Work_, r: number): boolean {
 }
 
 /** Changes a current role of Started to Unpromoted. */
-export function markUnpromoted(work: Work_, r: number): Work_ {
+export function markUnpromoted(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       if (itemAt(work2.resources, r, '150:6').role === started) {
         work2 = alter(work2, {
           resources: replaceAt(
@@ -369,8 +369,8 @@ export function markUnpromoted(work: Work_, r: number): Work_ {
  * Computes an instance's promotion priority: its promotion score (-1 if none), adjusted by locations for the promoted role and
  * by its colocations.
  */
-export function setPromotionPriority(given2: Work_, clone: number, i: number): Work_ {
-  let work: Work_ = roleOf(given2, i) === started ? markUnpromoted(given2, i) : given2
+export function setPromotionPriority(given2: SchedulerState, clone: number, i: number): SchedulerState {
+  let work: SchedulerState = roleOf(given2, i) === started ? markUnpromoted(given2, i) : given2
   const assignedNode = assignedNodeOf(work, i)
   if (assignedNode === null) {
     return work
@@ -440,8 +440,8 @@ export function setPromotionPriority(given2: Work_, clone: number, i: number): W
  * Sorts the instances for promotion. Their priorities are added to the clone's node scores, the preferences of resources
  * colocated with the promoted role are added too, and the results are read back as the final priorities.
  */
-export function sortForPromotion(work: Work_, clone: number): Work_ {
-  let work2: Work_ = work
+export function sortForPromotion(work: SchedulerState, clone: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
@@ -484,7 +484,7 @@ export function sortForPromotion(work: Work_, clone: number): Work_ {
   for (const i2 of withThisColocations(work2, clone).items) {
     const c = itemAt(work2.colocations, i2, '191:13')
     if (c.primaryRole === promoted && influences(work2, c, c.primary)) {
-      const mode = Spread$({ upwards: false, active: true, gentle: true })
+      const mode = PropagationMode$({ upwards: false, active: true, gentle: true })
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
@@ -531,8 +531,8 @@ export function sortForPromotion(work: Work_, clone: number): Work_ {
 }
 
 /** Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept. */
-export function setFinalPriority(work: Work_, clone: number, i: number): Work_ {
-  let work2: Work_ = work
+export function setFinalPriority(work: SchedulerState, clone: number, i: number): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, i, '215:18')
   if (!resource.managed && resource.next === promoted) {
     work2 = alter(work2, {

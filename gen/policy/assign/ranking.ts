@@ -5,7 +5,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
 import { rankedNodes } from '../../policy/assign/assignment.ts'
 import {
-  type Spread,
+  type PropagationMode,
   anyNodeAllowed,
   influences,
   propagatedScores,
@@ -13,7 +13,7 @@ import {
   withThisColocations,
 } from '../../policy/constraints/colocations.ts'
 import { infinity, weightOf } from '../../policy/scores.ts'
-import { type Work_, activeNodeOf, available, noIndices } from '../../policy/state.ts'
+import { type SchedulerState, activeNodeOf, available, noIndices } from '../../policy/state.ts'
 
 /**
  * Sorts resources for assignment. The order of clone instances decides which of them keep their nodes or are promoted. Top-level
@@ -24,10 +24,10 @@ import { type Work_, activeNodeOf, available, noIndices } from '../../policy/sta
 const file = 'spec/policy/assign/ranking.mu'
 const { itemAt, nested } = partialOps(file)
 
-const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
+const PropagationMode$ = maker<PropagationMode>('upwards', 'active', 'gentle')
 
 /** The current node of an instance, if it is still allowed there. */
-export function allowedCurrentNode(work: Work_, i: number): number | null {
+export function allowedCurrentNode(work: SchedulerState, i: number): number | null {
   const h = activeNodeOf(work, i)
   if (h !== null) {
     if ((itemAt(itemAt(work.resources, i, '13:17').scores, h, '13:17') ?? -1) >= 0) {
@@ -39,7 +39,7 @@ export function allowedCurrentNode(work: Work_, i: number): number | null {
   }
 }
 
-export function didFail(work: Work_, r: number): boolean {
+export function didFail(work: SchedulerState, r: number): boolean {
   return nested(
     () => {
       return itemAt(work.resources, r, '18:3').failed ||
@@ -53,7 +53,7 @@ export function didFail(work: Work_, r: number): boolean {
  * Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `instanceSortKey`
  * decide.
  */
-export function sortedInstances(work: Work_, instances: List<number>): List<number> {
+export function sortedInstances(work: SchedulerState, instances: List<number>): List<number> {
   return new List<number>(
     sortBy(
       instances.items,
@@ -71,7 +71,7 @@ export function sortedInstances(work: Work_, instances: List<number>): List<numb
  * A sort key that prefers, in this order: active on an allowed node, that node available, not failed, a higher colocation score
  * there, and a lower instance number.
  */
-export function instanceSortKey(work: Work_, i: number): List<number> {
+export function instanceSortKey(work: SchedulerState, i: number): List<number> {
   const h = allowedCurrentNode(work, i)
   if (h === null) return List.of<number>(1)
   return List.of<number>(
@@ -87,7 +87,7 @@ export function instanceSortKey(work: Work_, i: number): List<number> {
  * The score that the colocations of `r` give to node `h`: both those in which it is the dependent (`thisWithColocations`) and those
  * in which it is the primary (`withThisColocations`).
  */
-export function colocationScoreOn(work: Work_, r: number, h: number): number {
+export function colocationScoreOn(work: SchedulerState, r: number, h: number): number {
   if (size(thisWithColocations(work, r)) === 0 && size(withThisColocations(work, r)) === 0) {
     return 0
   }
@@ -96,13 +96,13 @@ export function colocationScoreOn(work: Work_, r: number, h: number): number {
   )
   for (const i of thisWithColocations(work, r).items) {
     const c = itemAt(work.colocations, i, '53:13')
-    const mode = Spread$({ upwards: false, active: false, gentle: false })
+    const mode = PropagationMode$({ upwards: false, active: false, gentle: false })
     scores = propagatedScores(work, c.primary, scores, c, weightOf(c.score), mode, emptySet<number>())
   }
   for (const i2 of withThisColocations(work, r).items) {
     const c2 = itemAt(work.colocations, i2, '58:13')
     if (influences(work, c2, r)) {
-      const mode2 = Spread$({ upwards: false, active: false, gentle: true })
+      const mode2 = PropagationMode$({ upwards: false, active: false, gentle: true })
       scores = propagatedScores(work, c2.dependent, scores, c2, weightOf(c2.score), mode2, emptySet<number>())
     }
   }
@@ -110,7 +110,7 @@ export function colocationScoreOn(work: Work_, r: number, h: number): number {
 }
 
 /** Sorts the top-level resources by priority, then by `resourceSortKey`. */
-export function sortedResources(given2: Work_): List<number> {
+export function sortedResources(given2: SchedulerState): List<number> {
   const nodes = rankedNodes(given2, new List<number | null>(given2.hosts.items.map(() => 0)))
   return new List<number>(
     sortBy(
@@ -124,7 +124,7 @@ export function sortedResources(given2: Work_): List<number> {
  * A sort key that prefers the higher score on the current node, and then on each of `nodes` in turn. An inactive resource counts as
  * having -INFINITY on its current node. The scores include those of the resource's primaries.
  */
-export function resourceSortKey(work: Work_, r: number, nodes: List<number>): List<number> {
+export function resourceSortKey(work: SchedulerState, r: number, nodes: List<number>): List<number> {
   const representative: number = itemAt(work.resources, r, '77:27').sort === 'Group'
     ? last(itemAt(work.resources, r, '77:72').members) ?? r
     : r
@@ -137,7 +137,7 @@ export function resourceSortKey(work: Work_, r: number, nodes: List<number>): Li
       scores,
       c,
       weightOf(c.score),
-      Spread$({ upwards: true, active: true, gentle: false }),
+      PropagationMode$({ upwards: true, active: true, gentle: false }),
       setOf<number>([r, representative]),
     )
   }

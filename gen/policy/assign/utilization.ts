@@ -21,7 +21,13 @@ import { hasMoreCapacity } from '../../policy/assign/assignment.ts'
 import { addScore } from '../../policy/assign/node-scores.ts'
 import { thisWithColocations, withThisColocations } from '../../policy/constraints/colocations.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Pull, WorkShape, type Work_, available, unknown_ } from '../../policy/state.ts'
+import {
+  type ResolvedColocation,
+  type SchedulerState,
+  SchedulerStateShape,
+  available,
+  unknown_,
+} from '../../policy/state.ts'
 import { containers } from '../../policy/unpack/replicas.ts'
 import { colocated } from '../../policy/unpack/resources.ts'
 
@@ -36,24 +42,28 @@ const { int, itemAt, nested } = partialOps(file)
 /**
  * If no node can hold the resource with all that are colocated with it, `node` is the node with the most free capacity.
  */
-export type Room = Rec & { readonly work: Work_; readonly host: number | null }
+export type CapacityResult = Rec & { readonly work: SchedulerState; /** node */ readonly host: number | null }
 
-export const RoomShape: RecordShape = {
+export const CapacityResultShape: RecordShape = {
   kind: 'record',
   name: 'Room',
+  source: 'CapacityResult',
   tag: false,
-  fields: [{ name: 'work', shape: WorkShape }, { name: 'host', shape: { kind: 'option', of: { kind: 'int' } } }],
+  fields: [
+    { name: 'work', shape: SchedulerStateShape },
+    { name: 'host', source: 'node', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
 }
 
-const Room$ = maker<Room>('work', 'host')
+const CapacityResult$ = maker<CapacityResult>('work', 'host')
 
 /**
  * Bans a resource from the nodes that cannot hold it together with its mandatory colocations. If no node can, it is banned only
  * from those that cannot hold it alone.
  */
-export function banInsufficientCapacity(given2: Work_, r: number): Room {
+export function banInsufficientCapacity(given2: SchedulerState, r: number): CapacityResult {
   if (given2.options.placement === 'ByScore') {
-    return Room$({ work: given2, host: null })
+    return CapacityResult$({ work: given2, host: null })
   }
   const scores = itemAt(given2.resources, r, '19:16').scores
   const usable = new List<number>(
@@ -64,16 +74,16 @@ export function banInsufficientCapacity(given2: Work_, r: number): Room {
   const combined = totalUtilization(given2, colocatedResources(given2, r, r, emptySet<number>()))
   const anyFits = usable.items.some(h2 => hasCapacity(itemAt(given2.hosts, h2, '22:49').free, combined))
   const wanted = anyFits ? combined : itemAt(given2.resources, r, '23:46').uses
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   for (const h3 of usable.items) {
     if (!hasCapacity(itemAt(given2.hosts, h3, '26:24').free, wanted)) {
       work = addScore(work, r, h3, negate(infinity), 'there is no room for it')
     }
   }
   if (anyFits) {
-    return Room$({ work, host: null })
+    return CapacityResult$({ work, host: null })
   }
-  return Room$({
+  return CapacityResult$({
     work,
     host: first(
       new List<number>(
@@ -92,7 +102,12 @@ export function hasCapacity(free: SortedMap<string, number>, wanted: SortedMap<s
 }
 
 /** The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`. */
-export function colocatedResources(work: Work_, r: number, origin: number, seen: SortedSet<number>): SortedSet<number> {
+export function colocatedResources(
+  work: SchedulerState,
+  r: number,
+  origin: number,
+  seen: SortedSet<number>,
+): SortedSet<number> {
   return nested(
     () => {
       if (has(seen, r)) {
@@ -126,20 +141,20 @@ export function colocatedResources(work: Work_, r: number, origin: number, seen:
 }
 
 /** Whether `r` is a group whose members run on one node. */
-export function runsOnOneNode(work: Work_, r: number): boolean {
+export function runsOnOneNode(work: SchedulerState, r: number): boolean {
   return itemAt(work.resources, r, '67:3').sort === 'Group' &&
     (colocated(work, r) || itemAt(work.resources, r, '67:65').parent !== null)
 }
 
 /** Whether a colocation is mandatory and applies to the next roles of both resources. */
-export function isBinding(work: Work_, c: Pull): boolean {
+export function isBinding(work: SchedulerState, c: ResolvedColocation): boolean {
   return c.score >= infinity &&
     (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '72:59').next) &&
     (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '73:55').next)
 }
 
 /** The total utilization of those resources that are not yet assigned. */
-export function totalUtilization(work: Work_, all: SortedSet<number>): SortedMap<string, number> {
+export function totalUtilization(work: SchedulerState, all: SortedSet<number>): SortedMap<string, number> {
   let sum2: SortedMap<string, number> = emptyMap<string, number>()
   for (const r of all.items) {
     sum2 = addUtilization(work, r, all, sum2)
@@ -152,7 +167,7 @@ export function totalUtilization(work: Work_, all: SortedSet<number>): SortedMap
  * twice.
  */
 export function addUtilization(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   all: SortedSet<number>,
   before2: SortedMap<string, number>,
@@ -203,3 +218,7 @@ export function addUtilization(
     '84:1',
   )
 }
+
+// The serialised names, for programs that import them.
+export type Room = CapacityResult
+export const RoomShape = CapacityResultShape

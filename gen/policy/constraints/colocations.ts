@@ -23,15 +23,15 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import { orderTasks } from '../../policy/actions/actions.ts'
 import { replaceScores } from '../../policy/assign/node-scores.ts'
-import type { Sort } from '../../policy/cib.ts'
+import type { ResourceVariant } from '../../policy/cib.ts'
 import { infinity, plus, weightOf, weightedScore } from '../../policy/scores.ts'
 import {
-  type Bond,
-  type Host,
-  type Pull,
+  type OrderingFlag,
+  type ResolvedColocation,
   type Resource,
+  type SchedulerNode,
+  type SchedulerState,
   type Task,
-  type Work_,
   available,
   promoted,
   topOf,
@@ -55,20 +55,25 @@ const { fdiv, float, itemAt, max, nested, replaceAt } = partialOps(file)
  * `keepsAllowedNode` discards a contribution that would leave no allowed node. `nonNegative` never turns a non-negative score into
  * a negative one.
  */
-export type Spread = Rec & { readonly upwards: boolean; readonly active: boolean; readonly gentle: boolean }
+export type PropagationMode = Rec & {
+  /** towardsPrimary */ readonly upwards: boolean
+  /** keepsAllowedNode */ readonly active: boolean
+  /** nonNegative */ readonly gentle: boolean
+}
 
-export const SpreadShape: RecordShape = {
+export const PropagationModeShape: RecordShape = {
   kind: 'record',
   name: 'Spread',
+  source: 'PropagationMode',
   tag: false,
   fields: [
-    { name: 'upwards', shape: { kind: 'bool' } },
-    { name: 'active', shape: { kind: 'bool' } },
-    { name: 'gentle', shape: { kind: 'bool' } },
+    { name: 'upwards', source: 'towardsPrimary', shape: { kind: 'bool' } },
+    { name: 'active', source: 'keepsAllowedNode', shape: { kind: 'bool' } },
+    { name: 'gentle', source: 'nonNegative', shape: { kind: 'bool' } },
   ],
 }
 
-const Pull$ = maker<Pull>(
+const ResolvedColocation$ = maker<ResolvedColocation>(
   'name',
   'dependent',
   'dependentRole',
@@ -79,9 +84,9 @@ const Pull$ = maker<Pull>(
   'explicit',
   'influence',
 )
-const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
+const PropagationMode$ = maker<PropagationMode>('upwards', 'active', 'gentle')
 
-const Bond$SameNodeRequired = setOf<Bond>(['SameNodeRequired'])
+const Bond$SameNodeRequired = setOf<OrderingFlag>(['SameNodeRequired'])
 
 /** Marks a positive score that a `nonNegative` propagation would have made negative. It becomes 1 at the end. */
 export const keptPositive: number = -100000000
@@ -89,8 +94,8 @@ export const keptPositive: number = -100000000
 /**
  * A mandatory colocation on one node, for any role. For an implicit colocation, `name` is the reason that is shown to users.
  */
-export function mandatoryColocation(name2: string, dependent: number, primary: number): Pull {
-  return Pull$({
+export function mandatoryColocation(name2: string, dependent: number, primary: number): ResolvedColocation {
+  return ResolvedColocation$({
     name: name2,
     dependent,
     dependentRole: unknown_,
@@ -106,8 +111,8 @@ export function mandatoryColocation(name2: string, dependent: number, primary: n
 /**
  * Records a colocation unless its score is 0. A mandatory anti-colocation also gets orderings in both directions.
  */
-export function addColocation(work: Work_, c: Pull): Work_ {
-  let work2: Work_ = work
+export function addColocation(work: SchedulerState, c: ResolvedColocation): SchedulerState {
+  let work2: SchedulerState = work
   if (c.score === 0) {
     return work2
   }
@@ -133,13 +138,13 @@ export function addColocation(work: Work_, c: Pull): Work_ {
  * Orders the actions by which `first` leaves its role before those by which `next` enters its role on the same node.
  */
 export function orderAntiColocation(
-  work: Work_,
+  work: SchedulerState,
   first2: number,
   firstRole: number,
   next: number,
   nextRole: number,
-): Work_ {
-  let work2: Work_ = work
+): SchedulerState {
+  let work2: SchedulerState = work
   const leaves = firstRole === promoted
     ? List.of<Task>('Demote')
     : firstRole === unpromoted ? List.of<Task>('Stop', 'Promote') : List.of<Task>('Stop')
@@ -158,7 +163,7 @@ export function orderAntiColocation(
  * Sorts colocations by their dependents or their primaries: higher priority first, then bundles, clones, groups and primitives,
  * promotable before other clones, then by ID.
  */
-export function sortedColocations(work: Work_, all: List<number>, dependents: boolean): List<number> {
+export function sortedColocations(work: SchedulerState, all: List<number>, dependents: boolean): List<number> {
   return size(all) < 2
     ? all
     : new List<number>(
@@ -177,7 +182,7 @@ export function sortedColocations(work: Work_, all: List<number>, dependents: bo
 }
 
 /** The dependent or the primary of a colocation. */
-export function sideOf(work: Work_, i: number, dependent: boolean): Resource {
+export function sideOf(work: SchedulerState, i: number, dependent: boolean): Resource {
   return itemAt(
     work.resources,
     dependent ? itemAt(work.colocations, i, '72:36').dependent : itemAt(work.colocations, i, '72:71').primary,
@@ -185,33 +190,33 @@ export function sideOf(work: Work_, i: number, dependent: boolean): Resource {
   )
 }
 
-export function variantRank(s: Sort): number {
+export function variantRank(s: ResourceVariant): number {
   if (s === 'Primitive') return 0
   if (s === 'Group') return 1
   if (s === 'Clone') return 2
   return 3
 }
 
-export function explicit(work: Work_, all: List<number>): List<number> {
+export function explicit(work: SchedulerState, all: List<number>): List<number> {
   return new List<number>(all.items.filter(i => itemAt(work.colocations, i, '81:86').explicit))
 }
 
 /**
  * The colocations in which a resource is the dependent ("this with"), including inherited ones, in the order of application.
  */
-export function thisWithColocations(work: Work_, r: number): List<number> {
+export function thisWithColocations(work: SchedulerState, r: number): List<number> {
   return sortedColocations(work, thisWithFor(work, r, r), false)
 }
 
 /**
  * The colocations in which a resource is the primary ("with this"), including inherited ones, in the order of application.
  */
-export function withThisColocations(work: Work_, r: number): List<number> {
+export function withThisColocations(work: SchedulerState, r: number): List<number> {
   return sortedColocations(work, withThisFor(work, r, r), true)
 }
 
 /** The "this with" colocations that `r` contributes to `origin`, which is `r` itself or a descendant. */
-export function thisWithFor(work: Work_, r: number, origin: number): List<number> {
+export function thisWithFor(work: SchedulerState, r: number, origin: number): List<number> {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '91:18')
@@ -248,7 +253,7 @@ export function thisWithFor(work: Work_, r: number, origin: number): List<number
  * A later member of a group normally gets the group's colocations through the first member. If an earlier member is unmanaged,
  * and so cannot move, the mandatory ones apply to it directly.
  */
-export function colocationsAfterUnmanaged(work: Work_, group: number, member: number): List<number> {
+export function colocationsAfterUnmanaged(work: SchedulerState, group: number, member: number): List<number> {
   const before2 = before(itemAt(work.resources, group, '118:23').members, member)
   return before2.items.some(m => !itemAt(work.resources, m, '120:32').managed)
     ? new List<number>(
@@ -258,7 +263,7 @@ export function colocationsAfterUnmanaged(work: Work_, group: number, member: nu
 }
 
 /** The "with this" colocations that `r` contributes to `origin`. A group passes them on to its last member only. */
-export function withThisFor(work: Work_, r: number, origin: number): List<number> {
+export function withThisFor(work: SchedulerState, r: number, origin: number): List<number> {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '127:18')
@@ -292,7 +297,7 @@ export function withThisFor(work: Work_, r: number, origin: number): List<number
  * Whether a bundle's colocations apply to `origin`. They apply to its containers, and to a promotable inner clone once roles are
  * being chosen.
  */
-export function bundleColocationsApply(work: Work_, bundle: number, origin: number): boolean {
+export function bundleColocationsApply(work: SchedulerState, bundle: number, origin: number): boolean {
   if (origin === bundle || has(toSet(containers(work, bundle)), origin)) {
     return true
   }
@@ -307,7 +312,7 @@ export function bundleColocationsApply(work: Work_, bundle: number, origin: numb
  * Whether the dependent's preferences count for the primary. Without `influence` they count only if the primary is inactive. A
  * bundle's connection never moves a healthy, active container.
  */
-export function influences(work: Work_, c: Pull, primary: number): boolean {
+export function influences(work: SchedulerState, c: ResolvedColocation, primary: number): boolean {
   const dependent = itemAt(work.resources, c.dependent, '163:19')
   const other = itemAt(work.resources, primary, '164:15')
   if (dependent.connects !== null && dependent.bundle !== null && !other.failed && size(other.active) === 1) {
@@ -317,7 +322,7 @@ export function influences(work: Work_, c: Pull, primary: number): boolean {
 }
 
 /** Whether some available node has a non-negative score. */
-export function anyNodeAllowed(work: Work_, scores: List<number | null>): boolean {
+export function anyNodeAllowed(work: SchedulerState, scores: List<number | null>): boolean {
   return indices(scores).items.some(
     h => available(itemAt(work.hosts, h, '184:42')) && (itemAt(scores, h, '184:61') ?? -1) >= 0
   )
@@ -328,12 +333,12 @@ export function anyNodeAllowed(work: Work_, scores: List<number | null>): boolea
  * step multiplies the weight by the colocation's score divided by INFINITY. `seen` breaks cycles.
  */
 export function propagatedScores(
-  work: Work_,
+  work: SchedulerState,
   source: number,
   scores: List<number | null>,
-  c: Pull,
+  c: ResolvedColocation,
   weight: number,
-  mode: Spread,
+  mode: PropagationMode,
   seen: SortedSet<number>,
 ): List<number | null> {
   return nested(
@@ -384,10 +389,10 @@ export function propagatedScores(
  * attribute.
  */
 export function addedScores(
-  work: Work_,
+  work: SchedulerState,
   source: number,
   scores: List<number | null>,
-  c: Pull,
+  c: ResolvedColocation,
   weight: number,
   nonNegative: boolean,
 ): List<number | null> {
@@ -417,10 +422,10 @@ export function addedScores(
  * the primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
  */
 export function addWeightedScore(
-  work: Work_,
+  work: SchedulerState,
   own: number,
   sourceScore: number,
-  c: Pull,
+  c: ResolvedColocation,
   weight: number,
   nonNegative: boolean,
 ): number {
@@ -440,7 +445,7 @@ export function addWeightedScore(
  * The scores that `r` contributes. A later group member that is the dependent of an explicit colocation also has the group's
  * location scores.
  */
-export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> {
+export function scoresFor(work: SchedulerState, r: number, c: ResolvedColocation): List<number | null> {
   const resource = itemAt(work.resources, r, '284:18')
   const p = resource.parent
   if (p !== null) {
@@ -456,7 +461,7 @@ export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> 
   }
 }
 
-export function scoresWithGroupLocations(work: Work_, r: number, group: number): List<number | null> {
+export function scoresWithGroupLocations(work: SchedulerState, r: number, group: number): List<number | null> {
   let scores: List<number | null> = itemAt(work.resources, r, '295:16').scores
   for (const l of itemAt(work.resources, group, '296:12').locations.items) {
     if (l.role === unknown_) {
@@ -478,7 +483,7 @@ export function hasOneAllowedNode(scores: List<number | null>): boolean {
 }
 
 /** Whether two nodes have the same value of an attribute, or both lack it. */
-export function sameAttribute(a: Host, b: Host, attribute: string): boolean {
+export function sameAttribute(a: SchedulerNode, b: SchedulerNode, attribute: string): boolean {
   const v = get(a.attributes, attribute)
   if (v !== null) {
     const w = get(b.attributes, attribute)
@@ -489,7 +494,12 @@ export function sameAttribute(a: Host, b: Host, attribute: string): boolean {
 }
 
 /** The best score among the available nodes that match `h` in an attribute. For #uname that is only `h` itself. */
-export function bestMatchingScore(work: Work_, scores: List<number | null>, attribute: string, h: number): number {
+export function bestMatchingScore(
+  work: SchedulerState,
+  scores: List<number | null>,
+  attribute: string,
+  h: number,
+): number {
   if (attribute === '#uname') {
     return available(itemAt(work.hosts, h, '324:25'))
       ? Math.max(negate(infinity), itemAt(scores, h, '324:60') ?? negate(infinity))
@@ -512,12 +522,16 @@ export function bestMatchingScore(work: Work_, scores: List<number | null>, attr
 /**
  * Adds the preferences of the dependent of colocation `i` to the scores of `r`, if the colocation has influence.
  */
-export function addDependentScores(given2: Work_, r: number, i: number): Work_ {
+export function addDependentScores(given2: SchedulerState, r: number, i: number): SchedulerState {
   const c = itemAt(given2.colocations, i, '338:11')
   if (!influences(given2, c, c.primary)) {
     return given2
   }
-  const mode = Spread$({ upwards: false, active: true, gentle: itemAt(given2.resources, r, '343:18').sort === 'Clone' })
+  const mode = PropagationMode$({
+    upwards: false,
+    active: true,
+    gentle: itemAt(given2.resources, r, '343:18').sort === 'Clone',
+  })
   return replaceScores(
     given2,
     r,
@@ -533,3 +547,7 @@ export function addDependentScores(given2: Work_, r: number, i: number): Work_ {
     c.name,
   )
 }
+
+// The serialised names, for programs that import them.
+export type Spread = PropagationMode
+export const SpreadShape = PropagationModeShape

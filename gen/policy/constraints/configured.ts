@@ -3,7 +3,7 @@
 import { alter, first, given } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List } from '../../../src/core/value.ts'
-import type { Colocation } from '../../policy/cib.ts'
+import type { ColocationConstraint } from '../../policy/cib.ts'
 import { addColocation, mandatoryColocation } from '../../policy/constraints/colocations.ts'
 import { applyNodeHealth } from '../../policy/constraints/health.ts'
 import { applyLocations, applyStickiness, unpackLocation } from '../../policy/constraints/locations.ts'
@@ -11,7 +11,7 @@ import { applyShutdownLocks } from '../../policy/constraints/locks.ts'
 import { unpackOrder, unpackSetOrder } from '../../policy/constraints/orders.ts'
 import { applyTicket } from '../../policy/constraints/tickets.ts'
 import { applyUnownedTickets } from '../../policy/constraints/unowned.ts'
-import { type Work_, started, topOf, unknown_ } from '../../policy/state.ts'
+import { type SchedulerState, started, topOf, unknown_ } from '../../policy/state.ts'
 
 /**
  * Unpacks the constraints section of the CIB ("Resource Constraints" in Pacemaker Explained). It resolves the resources that each
@@ -22,8 +22,8 @@ const file = 'spec/policy/constraints/configured.mu'
 const { itemAt } = partialOps(file)
 
 /** Adds a configured colocation. Its influence defaults to the dependent's `critical`. */
-export function unpackColocation(work: Work_, c: Colocation): Work_ {
-  let work2: Work_ = work
+export function unpackColocation(work: SchedulerState, c: ColocationConstraint): SchedulerState {
+  let work2: SchedulerState = work
   const colocation = alter(mandatoryColocation(c.name, c.dependent.resource, c.primary.resource), {
     dependentRole: colocationRole(c.dependent.role),
     primaryRole: colocationRole(c.primary.role),
@@ -43,8 +43,8 @@ export function colocationRole(role: number): number {
 /**
  * Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
  */
-export function applyConstraints(work: Work_): Work_ {
-  let work2: Work_ = work
+export function applyConstraints(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   work2 = applyNodeHealth(work2)
   for (const c of work2.cib.constraints.items) {
     work2 = c.kind === 'Places'
@@ -122,7 +122,7 @@ export function applyConstraints(work: Work_): Work_ {
  * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
  * but only if history records an instance without an instance number. A constraint that resolves to None is dropped.
  */
-export function resolveEntry(work: Work_, e: number): number | null {
+export function resolveEntry(work: SchedulerState, e: number): number | null {
   const all = new List<number>(
     itemAt(work.namesakes, e, '85:25').items.filter(r => itemAt(work.resources, r, '85:56').entry === e),
   )

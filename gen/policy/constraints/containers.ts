@@ -7,7 +7,7 @@ import { orderTasks } from '../../policy/actions/actions.ts'
 import { addNodeScore } from '../../policy/assign/node-scores.ts'
 import { addColocation, mandatoryColocation } from '../../policy/constraints/colocations.ts'
 import { infinity } from '../../policy/scores.ts'
-import type { Bond, Work_ } from '../../policy/state.ts'
+import type { OrderingFlag, SchedulerState } from '../../policy/state.ts'
 import { banFromRemoteNodes } from '../../policy/unpack/remotes.ts'
 
 /**
@@ -19,12 +19,12 @@ import { banFromRemoteNodes } from '../../policy/unpack/remotes.ts'
 const file = 'spec/policy/constraints/containers.mu'
 const { itemAt } = partialOps(file)
 
-const Bond$After = setOf<Bond>(['After'])
-const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
-const Bond$Implied = setOf<Bond>(['Implied'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$Implies$Blocks = setOf<OrderingFlag>(['Implies', 'Blocks'])
+const Bond$Implied = setOf<OrderingFlag>(['Implied'])
 
 /** The connection resource that `r` is or contains, if any. */
-export function connectionTo(work: Work_, r: number): number | null {
+export function connectionTo(work: SchedulerState, r: number): number | null {
   return itemAt(work.resources, r, '14:6').connects !== null
     ? r
     : first(
@@ -37,7 +37,7 @@ export function connectionTo(work: Work_, r: number): number | null {
 }
 
 /** Adds the constraints between `r` and its container. */
-export function addContainerConstraints(given2: Work_, r: number, container: number): Work_ {
+export function addContainerConstraints(given2: SchedulerState, r: number, container: number): SchedulerState {
   if (itemAt(given2.resources, r, '19:6').connects !== null) {
     const bundled = itemAt(given2.resources, r, '21:19').bundle !== null
     const work = orderTasks(
@@ -56,8 +56,8 @@ export function addContainerConstraints(given2: Work_, r: number, container: num
 }
 
 /** Bans a resource from all nodes except that of `connection`. */
-export function restrictToGuestNode(given2: Work_, r: number, connection: number): Work_ {
-  let work: Work_ = given2
+export function restrictToGuestNode(given2: SchedulerState, r: number, connection: number): SchedulerState {
+  let work: SchedulerState = given2
   for (const h of indices(given2.hosts).items) {
     if (itemAt(given2.hosts, h, '43:8').connection !== connection &&
       itemAt(itemAt(given2.resources, r, '43:58').scores, h, '43:58') !== null) {
@@ -68,8 +68,13 @@ export function restrictToGuestNode(given2: Work_, r: number, connection: number
 }
 
 /** Orders and colocates a resource with its container. */
-export function colocateWithContainer(work: Work_, r: number, container: number, colocationScore: number): Work_ {
-  let work2: Work_ = work
+export function colocateWithContainer(
+  work: SchedulerState,
+  r: number,
+  container: number,
+  colocationScore: number,
+): SchedulerState {
+  let work2: SchedulerState = work
   work2 = orderTasks(work2, container, 'Start', r, 'Start', Bond$Implies$Blocks)
   work2 = orderTasks(work2, r, 'Stop', container, 'Stop', Bond$Implied)
   work2 = addColocation(work2, alter(mandatoryColocation('it runs inside', r, container), { score: colocationScore }))

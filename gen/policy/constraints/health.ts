@@ -4,7 +4,7 @@ import { alter, append, negate } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker } from '../../../src/core/value.ts'
 import { infinity, plus } from '../../policy/scores.ts'
-import { type Spot, type Work_, unknown_ } from '../../policy/state.ts'
+import { type LocationScores, type SchedulerState, unknown_ } from '../../policy/state.ts'
 import { type Value, boolValue, emptyContext, merged, scoreValue, textValue } from '../../policy/values.ts'
 
 /**
@@ -15,10 +15,10 @@ import { type Value, boolValue, emptyContext, merged, scoreValue, textValue } fr
 const file = 'spec/policy/constraints/health.mu'
 const { itemAt } = partialOps(file)
 
-const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
+const LocationScores$ = maker<LocationScores>('name', 'resource', 'role', 'scores', 'discovery')
 
-export function applyNodeHealth(work: Work_): Work_ {
-  let work2: Work_ = work
+export function applyNodeHealth(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   const settings = merged(work2.cib.settings, emptyContext)
   const strategy = textValue(settings, 'node-health-strategy', 'none')
   if (strategy === 'none') {
@@ -30,7 +30,7 @@ export function applyNodeHealth(work: Work_): Work_ {
     work2 = alter(work2, {
       locations: append(
         work2.locations,
-        Spot$({
+        LocationScores$({
           name: 'node health',
           resource: r,
           role: unknown_,

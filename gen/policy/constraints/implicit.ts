@@ -7,7 +7,15 @@ import { addOrdering, ensureLoadStopped, orderTasks, taskKey } from '../../polic
 import { orderAroundUnfencing } from '../../policy/actions/unfencing.ts'
 import { addColocation, mandatoryColocation } from '../../policy/constraints/colocations.ts'
 import { addContainerConstraints } from '../../policy/constraints/containers.ts'
-import { type Bond, type End, type Pull, type Replica, type Work_, topOf, unpromoted } from '../../policy/state.ts'
+import {
+  type OrderingEnd,
+  type OrderingFlag,
+  type Replica,
+  type ResolvedColocation,
+  type SchedulerState,
+  topOf,
+  unpromoted,
+} from '../../policy/state.ts'
 import { banFromRemoteNodes } from '../../policy/unpack/remotes.ts'
 import { cloneIn } from '../../policy/unpack/replicas.ts'
 import { colocated, ordered } from '../../policy/unpack/resources.ts'
@@ -21,29 +29,29 @@ import { colocated, ordered } from '../../policy/unpack/resources.ts'
 const file = 'spec/policy/constraints/implicit.mu'
 const { int, itemAt, nested } = partialOps(file)
 
-const Any$ = maker<End>('kind', 'resource', 'key')
-const Done$ = maker<End>('kind', 'action')
+const ByKey$ = maker<OrderingEnd>('kind', 'resource', 'key')
+const OneAction$ = maker<OrderingEnd>('kind', 'action')
 
-const Bond$After$Implies$Restarts = setOf<Bond>(['After', 'Implies', 'Restarts'])
-const Bond$ImpliedPromoted = setOf<Bond>(['ImpliedPromoted'])
-const Bond$Blocks = setOf<Bond>(['Blocks'])
-const Bond$SameNode$Cancels = setOf<Bond>(['SameNode', 'Cancels'])
-const Bond$Room = setOf<Bond>(['Room'])
-const Bond$After = setOf<Bond>(['After'])
-const Bond$After$ShowsFirst = setOf<Bond>(['After', 'ShowsFirst'])
-const Bond$ShowsFirst = setOf<Bond>(['ShowsFirst'])
-const Bond$Implies = setOf<Bond>(['Implies'])
-const Bond$ShowsNext = setOf<Bond>(['ShowsNext'])
-const Bond$Blocks$Implies$ShowsNext = setOf<Bond>(['Blocks', 'Implies', 'ShowsNext'])
-const Bond$Implies$Blocks$ShowsFirst = setOf<Bond>(['Implies', 'Blocks', 'ShowsFirst'])
-const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
-const Bond$After$Restarts = setOf<Bond>(['After', 'Restarts'])
-const Bond$Implied$Blocks = setOf<Bond>(['Implied', 'Blocks'])
-const Bond$Blocks$ShowsFirst = setOf<Bond>(['Blocks', 'ShowsFirst'])
-const Bond$Implied = setOf<Bond>(['Implied'])
+const Bond$After$Implies$Restarts = setOf<OrderingFlag>(['After', 'Implies', 'Restarts'])
+const Bond$ImpliedPromoted = setOf<OrderingFlag>(['ImpliedPromoted'])
+const Bond$Blocks = setOf<OrderingFlag>(['Blocks'])
+const Bond$SameNode$Cancels = setOf<OrderingFlag>(['SameNode', 'Cancels'])
+const Bond$Room = setOf<OrderingFlag>(['Room'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$After$ShowsFirst = setOf<OrderingFlag>(['After', 'ShowsFirst'])
+const Bond$ShowsFirst = setOf<OrderingFlag>(['ShowsFirst'])
+const Bond$Implies = setOf<OrderingFlag>(['Implies'])
+const Bond$ShowsNext = setOf<OrderingFlag>(['ShowsNext'])
+const Bond$Blocks$Implies$ShowsNext = setOf<OrderingFlag>(['Blocks', 'Implies', 'ShowsNext'])
+const Bond$Implies$Blocks$ShowsFirst = setOf<OrderingFlag>(['Implies', 'Blocks', 'ShowsFirst'])
+const Bond$Implies$Blocks = setOf<OrderingFlag>(['Implies', 'Blocks'])
+const Bond$After$Restarts = setOf<OrderingFlag>(['After', 'Restarts'])
+const Bond$Implied$Blocks = setOf<OrderingFlag>(['Implied', 'Blocks'])
+const Bond$Blocks$ShowsFirst = setOf<OrderingFlag>(['Blocks', 'ShowsFirst'])
+const Bond$Implied = setOf<OrderingFlag>(['Implied'])
 
-export function addImplicitConstraints(work: Work_): Work_ {
-  let work2: Work_ = work
+export function addImplicitConstraints(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const r of work2.top.items) {
     work2 = constrainResource(work2, r)
   }
@@ -51,7 +59,7 @@ export function addImplicitConstraints(work: Work_): Work_ {
 }
 
 /** Adds the implicit constraints of a resource and its members. An unmanaged primitive has none. */
-export function constrainResource(work: Work_, r: number): Work_ {
+export function constrainResource(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
       const it = itemAt(work.resources, r, '19:76').sort
@@ -65,8 +73,8 @@ export function constrainResource(work: Work_, r: number): Work_ {
 }
 
 /** Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization. */
-export function constrainPrimitive(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function constrainPrimitive(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = orderTasks(work2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
   if (itemAt(work2.resources, topOf(work2, r), '29:6').promotable ||
     itemAt(work2.resources, r, '29:51').role > unpromoted) {
@@ -91,14 +99,14 @@ export function constrainPrimitive(work: Work_, r: number): Work_ {
 }
 
 /** For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it. */
-export function orderForUtilization(given2: Work_, r: number): Work_ {
-  let work: Work_ = given2
+export function orderForUtilization(given2: SchedulerState, r: number): SchedulerState {
+  let work: SchedulerState = given2
   for (const h of itemAt(given2.resources, r, '49:12').active.items) {
     const made = ensureLoadStopped(work, h)
     work = addOrdering(
       made.work,
-      Any$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
-      Done$({ kind: 'Done', action: made.action }),
+      ByKey$({ kind: 'Any', resource: r, key: taskKey('Stop') }),
+      OneAction$({ kind: 'Done', action: made.action }),
       Bond$Room,
     )
   }
@@ -107,14 +115,14 @@ export function orderForUtilization(given2: Work_, r: number): Work_ {
       const made2 = ensureLoadStopped(work, h2)
       work = addOrdering(
         made2.work,
-        Done$({ kind: 'Done', action: made2.action }),
-        Any$({ kind: 'Any', resource: r, key: taskKey('Start') }),
+        OneAction$({ kind: 'Done', action: made2.action }),
+        ByKey$({ kind: 'Any', resource: r, key: taskKey('Start') }),
         Bond$Room,
       )
       work = addOrdering(
         work,
-        Done$({ kind: 'Done', action: made2.action }),
-        Any$({ kind: 'Any', resource: r, key: taskKey('MigrateTo') }),
+        OneAction$({ kind: 'Done', action: made2.action }),
+        ByKey$({ kind: 'Any', resource: r, key: taskKey('MigrateTo') }),
         Bond$Room,
       )
     }
@@ -123,8 +131,8 @@ export function orderForUtilization(given2: Work_, r: number): Work_ {
 }
 
 /** Orders a group's pseudo-actions: stop, stopped, start, running. */
-export function orderGroupActions(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function orderGroupActions(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
   work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
   work2 = orderTasks(work2, r, 'Start', r, 'Running', Bond$Blocks)
@@ -134,10 +142,10 @@ export function orderGroupActions(work: Work_, r: number): Work_ {
 /**
  * Constrains a group and its members. Active members of an ordered group stop in reverse order, even across an inactive member.
  */
-export function constrainGroup(work: Work_, r: number): Work_ {
+export function constrainGroup(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = orderGroupActions(work2, r)
       const promotable = itemAt(work2.resources, topOf(work2, r), '73:20').promotable
       let previous: number | null = null as number | null
@@ -171,13 +179,13 @@ export function constrainGroup(work: Work_, r: number): Work_ {
  * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
  */
 export function constrainMember(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   m: number,
   previous: number | null,
   promotable: boolean,
-): Work_ {
-  let work2: Work_ = work
+): SchedulerState {
+  let work2: SchedulerState = work
   const isOrdered = ordered(work2, r)
   const isFirstOfOrdered = isOrdered && previous === null
   const stopFlags = isFirstOfOrdered ? Bond$After$ShowsFirst : Bond$ShowsFirst
@@ -207,7 +215,7 @@ export function constrainMember(
 }
 
 /** The implicit colocation of a group member with the previous member. */
-export function memberColocation(work: Work_, m: number, before2: number): Pull {
+export function memberColocation(work: SchedulerState, m: number, before2: number): ResolvedColocation {
   return alter(mandatoryColocation('it stays with its group', m, before2), {
     explicit: false,
     influence: itemAt(work.resources, m, '126:40').critical,
@@ -215,8 +223,8 @@ export function memberColocation(work: Work_, m: number, before2: number): Pull 
 }
 
 /** Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote. */
-export function orderAfterPrevious(work: Work_, b: number, m: number, promotable: boolean): Work_ {
-  let work2: Work_ = work
+export function orderAfterPrevious(work: SchedulerState, b: number, m: number, promotable: boolean): SchedulerState {
+  let work2: SchedulerState = work
   work2 = orderTasks(work2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
   work2 = orderTasks(work2, m, 'Stop', b, 'Stop', Bond$After$Restarts)
   if (size(itemAt(work2.resources, m, '132:6').active) !== 0 &&
@@ -232,10 +240,10 @@ export function orderAfterPrevious(work: Work_, b: number, m: number, promotable
 }
 
 /** Orders a clone's pseudo-actions, and the actions of its instances between them. */
-export function constrainClone(work: Work_, r: number): Work_ {
+export function constrainClone(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
       work2 = orderTasks(work2, r, 'Start', r, 'Running', Bond$Blocks)
       work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
@@ -267,8 +275,8 @@ export function constrainClone(work: Work_, r: number): Work_ {
 }
 
 /** Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last. */
-export function orderRoleChanges(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function orderRoleChanges(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = orderTasks(work2, r, 'Stopped', r, 'Promote', Bond$After)
   work2 = orderTasks(work2, r, 'Demoted', r, 'Start', Bond$After)
   work2 = orderTasks(work2, r, 'Demoted', r, 'Promote', Bond$After)
@@ -277,10 +285,10 @@ export function orderRoleChanges(work: Work_, r: number): Work_ {
   return work2
 }
 
-export function constrainBundle(work: Work_, r: number): Work_ {
+export function constrainBundle(work: SchedulerState, r: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       for (const p of itemAt(work2.resources, r, '178:12').replicas.items) {
         work2 = constrainReplica(work2, r, p)
       }
@@ -294,11 +302,11 @@ export function constrainBundle(work: Work_, r: number): Work_ {
 /**
  * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
  */
-export function constrainReplica(given2: Work_, r: number, p: Replica): Work_ {
+export function constrainReplica(given2: SchedulerState, r: number, p: Replica): SchedulerState {
   return nested(
     () => {
       const container = p.container
-      let work: Work_ = orderTasks(
+      let work: SchedulerState = orderTasks(
         constrainResource(given2, container),
         r,
         'Start',
@@ -328,10 +336,10 @@ export function constrainReplica(given2: Work_, r: number, p: Replica): Work_ {
 }
 
 /** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. */
-export function orderInnerClone(work: Work_, r: number, clone: number): Work_ {
+export function orderInnerClone(work: SchedulerState, r: number, clone: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = orderTasks(work2, r, 'Start', clone, 'Start', Bond$ShowsFirst)
       work2 = orderTasks(work2, clone, 'Running', r, 'Running', Bond$ShowsNext)
       work2 = orderTasks(work2, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
@@ -361,8 +369,8 @@ export function orderInnerClone(work: Work_, r: number, clone: number): Work_ {
  * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
  * `ordered`.
  */
-export function constrainPromotable(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function constrainPromotable(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = orderRoleChanges(work2, r)
   let previous: number | null = null as number | null
   for (const i of itemAt(work2.resources, r, '237:12').members.items) {

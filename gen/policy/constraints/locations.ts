@@ -7,9 +7,9 @@ import { addNodeScore } from '../../policy/assign/node-scores.ts'
 import type { Location } from '../../policy/cib.ts'
 import {
   type Discovery,
+  type LocationScores,
   type Resource,
-  type Spot,
-  type Work_,
+  type SchedulerState,
   promoted,
   stopped,
   unknown_,
@@ -29,13 +29,13 @@ import { holdsOn } from '../../policy/values.ts'
 const file = 'spec/policy/constraints/locations.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
+const LocationScores$ = maker<LocationScores>('name', 'resource', 'role', 'scores', 'discovery')
 
 /**
  * Evaluates a location constraint on every node, and records it as a `LocationScores`. `applyLocations` applies the scores later.
  */
-export function unpackLocation(work: Work_, l: Location): Work_ {
-  let work2: Work_ = work
+export function unpackLocation(work: SchedulerState, l: Location): SchedulerState {
+  let work2: SchedulerState = work
   const scores = new List<number | null>(
     work2.hosts.items.map(
       h => holdsOn(l.rule, h.attributes)
@@ -46,7 +46,7 @@ export function unpackLocation(work: Work_, l: Location): Work_ {
         : null
     ),
   )
-  const location = Spot$({
+  const location = LocationScores$({
     name: l.name,
     resource: l.resource,
     role: l.role === stopped || l.role === promoted ? l.role : unknown_,
@@ -80,8 +80,8 @@ export function unpackLocation(work: Work_, l: Location): Work_ {
 }
 
 /** Applies all location constraints, in reverse order of creation. */
-export function applyLocations(work: Work_): Work_ {
-  let work2: Work_ = work
+export function applyLocations(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const l of reverse(work2.locations).items) {
     work2 = applyLocation(work2, l.resource, l, true)
   }
@@ -92,10 +92,10 @@ export function applyLocations(work: Work_): Work_ {
  * Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the members of
  * a group after the first, which they follow, unless the group has collocated=false.
  */
-export function applyLocation(work: Work_, r: number, l: Spot, addScores: boolean): Work_ {
+export function applyLocation(work: SchedulerState, r: number, l: LocationScores, addScores: boolean): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = applyToResource(work2, r, l, addScores)
       const resource = itemAt(work2.resources, r, '50:18')
       if (resource.sort === 'Bundle') {
@@ -121,10 +121,15 @@ export function applyLocation(work: Work_, r: number, l: Spot, addScores: boolea
  * one (`template`) that was in the same state. A result that added to `scoreChanges`, the log that explains scores, is not copied,
  * because each instance needs its own entries there.
  */
-export function applyToInstances(given2: Work_, members: List<number>, l: Spot, addScores: boolean): Work_ {
+export function applyToInstances(
+  given2: SchedulerState,
+  members: List<number>,
+  l: LocationScores,
+  addScores: boolean,
+): SchedulerState {
   return nested(
     () => {
-      let work: Work_ = given2
+      let work: SchedulerState = given2
       let template: number | null = null as number | null
       for (const i of members.items) {
         matched: {
@@ -174,10 +179,10 @@ export function isAlike(one: Resource, other: Resource): boolean {
 /**
  * Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
  */
-export function applyToBundle(work: Work_, bundle: number, l: Spot): Work_ {
+export function applyToBundle(work: SchedulerState, bundle: number, l: LocationScores): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       for (const p of itemAt(work2.resources, bundle, '101:12').replicas.items) {
         work2 = applyToResource(work2, p.container, l, true)
         const a = p.address
@@ -199,11 +204,16 @@ export function applyToBundle(work: Work_, bundle: number, l: Spot): Work_ {
  * Applies a location to one resource, if its role is the resource's next role or `unknown`, which matches any. It allows the nodes,
  * adds the scores and sets the discovery mode.
  */
-export function applyToResource(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
+export function applyToResource(
+  given2: SchedulerState,
+  r: number,
+  l: LocationScores,
+  addScores: boolean,
+): SchedulerState {
   if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '114:38').next) {
     return given2
   }
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   const resource = itemAt(given2.resources, r, '116:18')
   const nodes = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '117:51') !== null))
   if (nodes.items.some(h2 => itemAt(resource.scores, h2, '119:25') === null)) {
@@ -269,8 +279,8 @@ export function discoveryRank(d: Discovery): number {
 }
 
 /** Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node. */
-export function applyStickiness(work: Work_): Work_ {
-  let work2: Work_ = work
+export function applyStickiness(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const r of indices(work2.resources).items) {
     const resource = itemAt(work2.resources, r, '150:20')
     if (size(resource.members) === 0 && resource.managed && resource.stickiness > 0 && size(resource.active) === 1) {

@@ -6,7 +6,7 @@ import { List } from '../../../src/core/value.ts'
 import { ensureAction, taskKey } from '../../policy/actions/actions.ts'
 import { addNodeScore } from '../../policy/assign/node-scores.ts'
 import { infinity } from '../../policy/scores.ts'
-import type { Work_ } from '../../policy/state.ts'
+import type { SchedulerState } from '../../policy/state.ts'
 import { numberOf } from '../../policy/unpack/resources.ts'
 import { textValue } from '../../policy/values.ts'
 
@@ -21,8 +21,8 @@ const { int, itemAt, replaceAt } = partialOps(file)
 /**
  * Applies locks to primitives, except clone instances, parts of bundles, fence devices and connection resources.
  */
-export function applyShutdownLocks(work: Work_): Work_ {
-  let work2: Work_ = work
+export function applyShutdownLocks(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   const lockLimit = work2.options.shutdownLock
   if (lockLimit !== null) {
     for (const r of indices(work2.resources).items) {
@@ -40,7 +40,7 @@ export function applyShutdownLocks(work: Work_): Work_ {
  * Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
  * when `lockLimit` seconds have passed or the resource is active again.
  */
-export function applyShutdownLock(work: Work_, r: number, lockLimit: number): Work_ {
+export function applyShutdownLock(work: SchedulerState, r: number, lockLimit: number): SchedulerState {
   const resource = itemAt(work.resources, r, '27:18')
   const since = numberOf(get(resource.meta, '#locked-since')) ?? 0
   const expired = size(resource.active) !== 0 || lockLimit > 0 && work.cib.now > int(since + lockLimit, '29:75')
@@ -69,8 +69,8 @@ export function applyShutdownLock(work: Work_, r: number, lockLimit: number): Wo
 }
 
 /** Bans a resource from all nodes except the one it is locked to. */
-export function lockToNode(work: Work_, r: number, lockNode: number): Work_ {
-  let work2: Work_ = work
+export function lockToNode(work: SchedulerState, r: number, lockNode: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '49:3'), { lock: lockNode }), '49:3'),
   })

@@ -4,9 +4,9 @@ import { alter, emptySet, size, union } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import { addOrdering, appendAction, findNodeAction, orderTasks, taskKey } from '../../policy/actions/actions.ts'
-import type { Among, Order } from '../../policy/cib.ts'
+import type { Order, SetOrder } from '../../policy/cib.ts'
 import { taskDemote, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
-import type { Bond, End, Key, Task, Work_ } from '../../policy/state.ts'
+import type { ActionKey, OrderingEnd, OrderingFlag, SchedulerState, Task } from '../../policy/state.ts'
 import { scoreValue } from '../../policy/values.ts'
 
 /**
@@ -19,17 +19,17 @@ import { scoreValue } from '../../policy/values.ts'
 const file = 'spec/policy/constraints/orders.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-const Any$ = maker<End>('kind', 'resource', 'key')
-const Done$ = maker<End>('kind', 'action')
+const ByKey$ = maker<OrderingEnd>('kind', 'resource', 'key')
+const OneAction$ = maker<OrderingEnd>('kind', 'action')
 
-const Bond$After$OneWay = setOf<Bond>(['After', 'OneWay'])
-const Bond$After$Implies$Blocks = setOf<Bond>(['After', 'Implies', 'Blocks'])
-const Bond$After$Implies = setOf<Bond>(['After', 'Implies'])
-const Bond$After = setOf<Bond>(['After'])
-const Bond$Serial = setOf<Bond>(['Serial'])
-const Bond$After$Implied = setOf<Bond>(['After', 'Implied'])
-const Bond$Counts$ShowsNext = setOf<Bond>(['Counts', 'ShowsNext'])
-const Bond$Blocks = setOf<Bond>(['Blocks'])
+const Bond$After$OneWay = setOf<OrderingFlag>(['After', 'OneWay'])
+const Bond$After$Implies$Blocks = setOf<OrderingFlag>(['After', 'Implies', 'Blocks'])
+const Bond$After$Implies = setOf<OrderingFlag>(['After', 'Implies'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$Serial = setOf<OrderingFlag>(['Serial'])
+const Bond$After$Implied = setOf<OrderingFlag>(['After', 'Implied'])
+const Bond$Counts$ShowsNext = setOf<OrderingFlag>(['Counts', 'ShowsNext'])
+const Bond$Blocks = setOf<OrderingFlag>(['Blocks'])
 
 export function taskOf(name2: string): Task {
   {
@@ -65,7 +65,7 @@ export function inverse(task: Task): Task {
 }
 
 /** Adds an ordering constraint, and its inverse if it is symmetrical. */
-export function unpackOrder(given2: Work_, o: Order): Work_ {
+export function unpackOrder(given2: SchedulerState, o: Order): SchedulerState {
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
   const minRunnable = cloneMinOf(given2, o)
@@ -75,12 +75,12 @@ export function unpackOrder(given2: Work_, o: Order): Work_ {
         given2,
         alter(taskKey('Enough'), { moment: o.name }),
         minRunnable,
-        new List<End>(
+        new List<OrderingEnd>(
           itemAt(given2.resources, o.first, '38:42').members.items.map(
-            i => Any$({ kind: 'Any', resource: i, key: taskKey(first2) })
+            i => ByKey$({ kind: 'Any', resource: i, key: taskKey(first2) })
           ),
         ),
-        Any$({ kind: 'Any', resource: o.next, key: taskKey(next) }),
+        ByKey$({ kind: 'Any', resource: o.next, key: taskKey(next) }),
         forwardFlags(o),
       )
   return orderTasks(forward, o.next, inverse(next), o.first, inverse(first2), inverseFlags(o))
@@ -90,7 +90,7 @@ export function unpackOrder(given2: Work_, o: Order): Work_ {
  * Adds the ordering between two members of adjacent resource sets, and its inverse. At least one of the sets has require-all=false;
  * other sets arrive as plain `Order`s.
  */
-export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
+export function unpackSetOrder(given2: SchedulerState, among2: SetOrder): SchedulerState {
   const o = among2.order
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
@@ -100,7 +100,7 @@ export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
     among2.neighbours,
     o.first,
     first2,
-    Any$({ kind: 'Any', resource: o.next, key: taskKey(next) }),
+    ByKey$({ kind: 'Any', resource: o.next, key: taskKey(next) }),
     forwardFlags(o),
   )
   return orderSetMember(
@@ -109,7 +109,7 @@ export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
     among2.neighbours,
     o.next,
     inverse(next),
-    Any$({ kind: 'Any', resource: o.first, key: taskKey(inverse(first2)) }),
+    ByKey$({ kind: 'Any', resource: o.first, key: taskKey(inverse(first2)) }),
     inverseFlags(o),
   )
 }
@@ -120,21 +120,21 @@ export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
  * takes part only with its member nearest to the other set, and any other set with all its members.
  */
 export function orderSetMember(
-  work: Work_,
+  work: SchedulerState,
   name2: string | null,
   neighbours: boolean,
   r: number,
   task: Task,
-  next: End,
-  orderFlags: SortedSet<Bond>,
-): Work_ {
+  next: OrderingEnd,
+  orderFlags: SortedSet<OrderingFlag>,
+): SchedulerState {
   if (name2 !== null) {
     if (isStartOrPromote(task) && size(orderFlags) !== 0) {
       return orderAfterMinRunnable(
         work,
         alter(taskKey('OneOfSet'), { moment: name2 }),
         1,
-        List.of<End>(Any$({ kind: 'Any', resource: r, key: taskKey(task) })),
+        List.of<OrderingEnd>(ByKey$({ kind: 'Any', resource: r, key: taskKey(task) })),
         next,
         orderFlags,
       )
@@ -142,7 +142,7 @@ export function orderSetMember(
   }
   {
     return neighbours
-      ? addOrdering(work, Any$({ kind: 'Any', resource: r, key: taskKey(task) }), next, orderFlags)
+      ? addOrdering(work, ByKey$({ kind: 'Any', resource: r, key: taskKey(task) }), next, orderFlags)
       : work
   }
 }
@@ -152,7 +152,7 @@ export function isStartOrPromote(task: Task): boolean {
 }
 
 /** The flags of the ordering as configured. */
-export function forwardFlags(o: Order): SortedSet<Bond> {
+export function forwardFlags(o: Order): SortedSet<OrderingFlag> {
   const it = o.strength
   if (it === 'Mandatory') return !(o.symmetrical ?? true)
     ? Bond$After$OneWay
@@ -162,14 +162,14 @@ export function forwardFlags(o: Order): SortedSet<Bond> {
 }
 
 /** The flags of the inverse ordering; none if it is asymmetric or of kind Serialize. */
-export function inverseFlags(o: Order): SortedSet<Bond> {
+export function inverseFlags(o: Order): SortedSet<OrderingFlag> {
   return o.strength === 'Serialize' || !(o.symmetrical ?? true)
-    ? emptySet<Bond>()
+    ? emptySet<OrderingFlag>()
     : o.strength === 'Mandatory' ? Bond$After$Implied : Bond$After
 }
 
 /** The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering. */
-export function cloneMinOf(work: Work_, o: Order): number {
+export function cloneMinOf(work: SchedulerState, o: Order): number {
   const resource = itemAt(work.resources, o.first, '115:18')
   if (resource.sort !== 'Clone') {
     return 0
@@ -179,15 +179,15 @@ export function cloneMinOf(work: Work_, o: Order): number {
 
 /** Orders `next` after a pseudo-action that is runnable if at least `minRunnable` of `firsts` are. */
 export function orderAfterMinRunnable(
-  given2: Work_,
-  key: Key,
+  given2: SchedulerState,
+  key: ActionKey,
   minRunnable: number,
-  firsts: List<End>,
-  next: End,
-  orderFlags: SortedSet<Bond>,
-): Work_ {
+  firsts: List<OrderingEnd>,
+  next: OrderingEnd,
+  orderFlags: SortedSet<OrderingFlag>,
+): SchedulerState {
   const a = findNodeAction(given2, key, null) ?? size(given2.actions)
-  let work: Work_ = a < size(given2.actions) ? given2 : appendAction(given2, null, key, null, true)
+  let work: SchedulerState = a < size(given2.actions) ? given2 : appendAction(given2, null, key, null, true)
   work = alter(work, {
     actions: replaceAt(
       work.actions,
@@ -197,7 +197,7 @@ export function orderAfterMinRunnable(
     ),
   })
   for (const first2 of firsts.items) {
-    work = addOrdering(work, first2, Done$({ kind: 'Done', action: a }), Bond$Counts$ShowsNext)
+    work = addOrdering(work, first2, OneAction$({ kind: 'Done', action: a }), Bond$Counts$ShowsNext)
   }
-  return addOrdering(work, Done$({ kind: 'Done', action: a }), next, union(orderFlags, Bond$Blocks))
+  return addOrdering(work, OneAction$({ kind: 'Done', action: a }), next, union(orderFlags, Bond$Blocks))
 }

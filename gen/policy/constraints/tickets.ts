@@ -8,7 +8,7 @@ import { addScore } from '../../policy/assign/node-scores.ts'
 import type { Ticket } from '../../policy/cib.ts'
 import { unownedForbidsPromotion } from '../../policy/constraints/unowned.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Work_, promoted, unknown_ } from '../../policy/state.ts'
+import { type SchedulerState, promoted, unknown_ } from '../../policy/state.ts'
 import { markUnclean } from '../../policy/unpack/remotes.ts'
 
 /**
@@ -25,7 +25,7 @@ const TicketLost$ = maker<Cause>('kind')
  * The effective loss-policy. The default is demote for the promoted role, and otherwise stop. Without fencing, fence becomes
  * stop.
  */
-export function lossPolicyOf(work: Work_, t: Ticket): string {
+export function lossPolicyOf(work: SchedulerState, t: Ticket): string {
   if (t.loss === 'fence') {
     return work.options.fencing ? 'fence' : 'stop'
   }
@@ -35,16 +35,16 @@ export function lossPolicyOf(work: Work_, t: Ticket): string {
   return t.role === promoted ? 'demote' : 'stop'
 }
 
-export function granted(work: Work_, t: Ticket): boolean {
+export function granted(work: SchedulerState, t: Ticket): boolean {
   return get(work.cib.tickets, t.ticket) !== null
 }
 
 /** Whether a ticket is granted and not in standby. */
-export function usable(work: Work_, t: Ticket): boolean {
+export function usable(work: SchedulerState, t: Ticket): boolean {
   return get(work.cib.tickets, t.ticket) === false
 }
 
-export function applyTicket(given2: Work_, t: Ticket): Work_ {
+export function applyTicket(given2: SchedulerState, t: Ticket): SchedulerState {
   const work = alter(given2, { tickets: append(given2.tickets, t) })
   return usable(work, t) ? work : applyTicketLoss(work, t.resource, t)
 }
@@ -53,10 +53,10 @@ export function applyTicket(given2: Work_, t: Ticket): Work_ {
  * Applies a ticket that is revoked or in standby. The loss-policy applies only to active resources whose ticket is revoked.
  * Otherwise the resource is banned, unless only its promotion depends on the ticket (see `ticketForbidsPromotion`).
  */
-export function applyTicketLoss(work: Work_, r: number, t: Ticket): Work_ {
+export function applyTicketLoss(work: SchedulerState, r: number, t: Ticket): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       const resource = itemAt(work2.resources, r, '31:18')
       if (size(resource.members) !== 0) {
         for (const m of resource.members.items) {
@@ -110,7 +110,7 @@ export function applyTicketLoss(work: Work_, r: number, t: Ticket): Work_ {
 }
 
 /** Whether a ticket forbids the promotion of all instances of a clone. */
-export function ticketForbidsPromotion(work: Work_, clone: number): boolean {
+export function ticketForbidsPromotion(work: SchedulerState, clone: number): boolean {
   return unownedForbidsPromotion(work, clone) ||
     work.tickets.items.some(t => t.resource === clone && t.role === promoted && !usable(work, t))
 }

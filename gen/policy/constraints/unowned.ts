@@ -7,7 +7,7 @@ import { List, type Rec, maker } from '../../../src/core/value.ts'
 import { addScore } from '../../policy/assign/node-scores.ts'
 import { type Cib, type Ticket, TicketShape } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Resource, type Work_, promoted, topOf } from '../../policy/state.ts'
+import { type Resource, type SchedulerState, promoted, topOf } from '../../policy/state.ts'
 
 /**
  * Constraints on not owning a ticket, written `ticket="not.NAME"`: an extension of Pacemaker's `rsc_ticket`. A resource that
@@ -66,7 +66,7 @@ export function oppositesIn(cib: Cib): List<Opposites> {
 }
 
 /** The resources that a ticket constraint names. */
-export function subjectsOf(work: Work_, t: Ticket): List<number> {
+export function subjectsOf(work: SchedulerState, t: Ticket): List<number> {
   return new List<number>(
     itemAt(work.namesakes, t.resource, '35:15').items.filter(
       r => itemAt(work.resources, r, '35:55').entry === t.resource
@@ -74,7 +74,7 @@ export function subjectsOf(work: Work_, t: Ticket): List<number> {
   )
 }
 
-export function leavesOf(work: Work_, resources: List<number>): List<number> {
+export function leavesOf(work: SchedulerState, resources: List<number>): List<number> {
   return nested(
     () => {
       let all: List<number> = List.of<number>()
@@ -93,7 +93,7 @@ export function leavesOf(work: Work_, resources: List<number>): List<number> {
 }
 
 /** Whether a constrained resource may be active in the constraint's role. A failed resource may have any role. */
-export function mayBeActive(work: Work_, t: Ticket): boolean {
+export function mayBeActive(work: SchedulerState, t: Ticket): boolean {
   return leavesOf(work, subjectsOf(work, t)).items.map(i => itemAt(work.resources, i, '47:16')).some(
     r => size(r.active) !== 0 && (t.role !== promoted || r.role === promoted || r.failed)
   )
@@ -105,7 +105,7 @@ export function excludedIn(cib: Cib): List<Ticket> {
 }
 
 /** The constraints whose opposite may still be active. */
-export function waitingIn(work: Work_): List<Ticket> {
+export function waitingIn(work: SchedulerState): List<Ticket> {
   return new List<Ticket>(oppositesIn(work.cib).items.filter(o => mayBeActive(work, o.other)).map(o => o.waiter))
 }
 
@@ -113,8 +113,8 @@ export function waitingIn(work: Work_): List<Ticket> {
  * Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant never causes
  * fencing or a freeze: a constraint on the promoted role demotes unless its loss-policy is stop, and any other constraint stops.
  */
-export function applyUnownedTickets(work: Work_): Work_ {
-  let work2: Work_ = work
+export function applyUnownedTickets(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const t of excludedIn(work2.cib).items.filter(u => u.role !== promoted || u.loss === 'stop')) {
     for (const r of leavesOf(work2, subjectsOf(work2, t)).items) {
       work2 = addScore(work2, r, null, negate(infinity), 'it depends on not owning a ticket that is granted')
@@ -133,7 +133,7 @@ export function applyUnownedTickets(work: Work_): Work_ {
 /**
  * Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
  */
-export function unownedForbidsPromotion(work: Work_, clone: number): boolean {
+export function unownedForbidsPromotion(work: SchedulerState, clone: number): boolean {
   const anyPromoted = leavesOf(work, List.of<number>(clone)).items.some(
     r => itemAt(work.resources, r, '79:58').role === promoted
   )

@@ -8,7 +8,7 @@ import { latestAction } from '../../policy/actions/actions.ts'
 import { type Cause, CauseShape } from '../../policy/actions/causes.ts'
 import { withThisColocations } from '../../policy/constraints/colocations.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Action, type Task, type Work_, promoted, topOf } from '../../policy/state.ts'
+import { type Action, type SchedulerState, type Task, promoted, topOf } from '../../policy/state.ts'
 
 /**
  * Changes the flags of an action, records the reason, and queues the action for graph/propagation.mu. This also implements a rule of
@@ -37,7 +37,7 @@ const Blockage$ = maker<Blockage>('action', 'cause')
 /**
  * The reason to record for `a`. An existing reason is kept, and none is added if both actions belong to one resource.
  */
-export function reasonFor(work: Work_, a: number, other: number, cause: Cause): Cause | null {
+export function reasonFor(work: SchedulerState, a: number, other: number, cause: Cause): Cause | null {
   const action = itemAt(work.actions, a, '12:16')
   return action.reason !== null || action.resource === itemAt(work.actions, other, '13:57').resource
     ? action.reason
@@ -45,15 +45,15 @@ export function reasonFor(work: Work_, a: number, other: number, cause: Cause): 
 }
 
 /** Replaces an action, and queues it to be revisited. */
-export function replaceAction(work: Work_, a: number, action: Action): Work_ {
-  let work2: Work_ = work
+export function replaceAction(work: SchedulerState, a: number, action: Action): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, { actions: replaceAt(work2.actions, a, action, '18:3') })
   work2 = alter(work2, { moved: append(work2.moved, a) })
   return work2
 }
 
 /** Makes `a` required because of the action `other`. */
-export function makeRequired(work: Work_, a: number, other: number): Work_ {
+export function makeRequired(work: SchedulerState, a: number, other: number): SchedulerState {
   if (!itemAt(work.actions, a, '24:10').optional) {
     return work
   }
@@ -68,12 +68,12 @@ export function makeRequired(work: Work_, a: number, other: number): Work_ {
 }
 
 /** Makes `a` unrunnable because of the action `other`. */
-export function blockBy(work: Work_, a: number, other: number): Work_ {
+export function blockBy(work: SchedulerState, a: number, other: number): SchedulerState {
   return makeUnrunnable(work, a, reasonFor(work, a, other, ByUnrunnable$({ kind: 'ByUnrunnable', action: other })))
 }
 
 /** Makes `a` unrunnable, and blocks the colocated dependents of its resource. */
-export function makeUnrunnable(work: Work_, a: number, reason: Cause | null): Work_ {
+export function makeUnrunnable(work: SchedulerState, a: number, reason: Cause | null): SchedulerState {
   if (!itemAt(work.actions, a, '38:10').runnable) {
     return work
   }
@@ -84,7 +84,7 @@ export function makeUnrunnable(work: Work_, a: number, reason: Cause | null): Wo
 }
 
 /** Makes `a` unmigratable because of the action `other`. */
-export function makeUnmigratable(work: Work_, a: number, other: number): Work_ {
+export function makeUnmigratable(work: SchedulerState, a: number, other: number): SchedulerState {
   if (!itemAt(work.actions, a, '44:10').migratable) {
     return work
   }
@@ -99,13 +99,13 @@ export function makeUnmigratable(work: Work_, a: number, other: number): Work_ {
 }
 
 /** If `a` is an unrunnable start or promotion, blocks the mandatory dependents of its outermost resource. */
-export function blockDependents(given2: Work_, a: number): Work_ {
+export function blockDependents(given2: SchedulerState, a: number): SchedulerState {
   return blockEach(given2, blockagesBy(given2, a))
 }
 
 /** Blocks these actions and their dependents, depth first. A chain of colocations can be too long for recursion. */
-export function blockEach(work: Work_, blockages: List<Blockage>): Work_ {
-  let work2: Work_ = work
+export function blockEach(work: SchedulerState, blockages: List<Blockage>): SchedulerState {
+  let work2: SchedulerState = work
   let due: List<Blockage> = blockages
   const limit = size(work2.actions)
   for (let turn = 0; size(due) !== 0; turn++) {
@@ -122,7 +122,7 @@ export function blockEach(work: Work_, blockages: List<Blockage>): Work_ {
 }
 
 /** The runnable actions that `a` blocks directly. */
-export function blockagesBy(work: Work_, a: number): List<Blockage> {
+export function blockagesBy(work: SchedulerState, a: number): List<Blockage> {
   const action = itemAt(work.actions, a, '71:16')
   const task = action.task
   if (action.runnable || task !== 'Start' && task !== 'Promote' || action.resource === null) {
@@ -138,7 +138,7 @@ export function blockagesBy(work: Work_, a: number): List<Blockage> {
 }
 
 /** Those of the mandatory dependents of `top`, provided that the task is unrunnable for all its members. */
-export function blockagesBelow(work: Work_, top: number, task: Task, cause: Cause): List<Blockage> {
+export function blockagesBelow(work: SchedulerState, top: number, task: Task, cause: Cause): List<Blockage> {
   const possible = itemAt(work.resources, top, '81:17').members.items.some(
     m => given(latestAction(work, m, task, null), it => it !== null ? itemAt(work.actions, it, '83:24').runnable : true)
   )
@@ -159,7 +159,7 @@ export function blockagesBelow(work: Work_, top: number, task: Task, cause: Caus
 }
 
 /** The runnable actions with this task, of a resource and all its members. */
-export function blockagesOf(work: Work_, r: number, task: Task, cause: Cause): List<Blockage> {
+export function blockagesOf(work: SchedulerState, r: number, task: Task, cause: Cause): List<Blockage> {
   return nested(
     () => {
       let all: List<Blockage> = new List<Blockage>(

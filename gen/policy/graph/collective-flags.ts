@@ -5,7 +5,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker } from '../../../src/core/value.ts'
 import { latestAction } from '../../policy/actions/actions.ts'
-import { type Task, WorkShape, type Work_ } from '../../policy/state.ts'
+import { type SchedulerState, SchedulerStateShape, type Task } from '../../policy/state.ts'
 import { cloneIn, containers } from '../../policy/unpack/replicas.ts'
 
 /**
@@ -16,14 +16,15 @@ import { cloneIn, containers } from '../../policy/unpack/replicas.ts'
 const file = 'spec/policy/graph/collective-flags.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-export type Flags = Rec & { readonly optional: boolean; readonly runnable: boolean; readonly migratable: boolean }
+export type ActionFlags = Rec & { readonly optional: boolean; readonly runnable: boolean; readonly migratable: boolean }
 
 /** Effective flags, with the scheduler state, because computing them may update the pseudo-action. */
-export type Seen = Rec & { readonly work: Work_; readonly flags: Flags }
+export type FlagsResult = Rec & { readonly work: SchedulerState; readonly flags: ActionFlags }
 
-export const FlagsShape: RecordShape = {
+export const ActionFlagsShape: RecordShape = {
   kind: 'record',
   name: 'Flags',
+  source: 'ActionFlags',
   tag: false,
   fields: [
     { name: 'optional', shape: { kind: 'bool' } },
@@ -32,15 +33,16 @@ export const FlagsShape: RecordShape = {
   ],
 }
 
-export const SeenShape: RecordShape = {
+export const FlagsResultShape: RecordShape = {
   kind: 'record',
   name: 'Seen',
+  source: 'FlagsResult',
   tag: false,
-  fields: [{ name: 'work', shape: WorkShape }, { name: 'flags', shape: FlagsShape }],
+  fields: [{ name: 'work', shape: SchedulerStateShape }, { name: 'flags', shape: ActionFlagsShape }],
 }
 
-const Flags$ = maker<Flags>('optional', 'runnable', 'migratable')
-const Seen$ = maker<Seen>('work', 'flags')
+const ActionFlags$ = maker<ActionFlags>('optional', 'runnable', 'migratable')
+const FlagsResult$ = maker<FlagsResult>('work', 'flags')
 
 /** The task whose completion a pseudo-action marks, such as `Start` for `Running`. */
 export function taskCompletedBy(task: Task): Task {
@@ -52,24 +54,24 @@ export function taskCompletedBy(task: Task): Task {
 }
 
 /** The task of member `r` that corresponds to a task of its parent. */
-export function ownTask(work: Work_, r: number, task: Task): Task {
+export function ownTask(work: SchedulerState, r: number, task: Task): Task {
   return size(itemAt(work.resources, r, '23:6').members) === 0 ? taskCompletedBy(task) : task
 }
 
 /** The flags stored in the action itself. */
-export function storedFlags(work: Work_, a: number): Flags {
+export function storedFlags(work: SchedulerState, a: number): ActionFlags {
   const action = itemAt(work.actions, a, '27:16')
-  return Flags$({ optional: action.optional, runnable: action.runnable, migratable: action.migratable })
+  return ActionFlags$({ optional: action.optional, runnable: action.runnable, migratable: action.migratable })
 }
 
 /** The effective flags of an action, on one node or, with None, on any. */
-export function effectiveFlags(work: Work_, a: number, node: number | null): Seen {
+export function effectiveFlags(work: SchedulerState, a: number, node: number | null): FlagsResult {
   return nested(
     () => {
       const r = itemAt(work.actions, a, '32:82').resource
-      if (r === null) return Seen$({ work, flags: storedFlags(work, a) })
+      if (r === null) return FlagsResult$({ work, flags: storedFlags(work, a) })
       const it = itemAt(work.resources, r, '34:20').sort
-      if (it === 'Primitive') return Seen$({ work, flags: storedFlags(work, a) })
+      if (it === 'Primitive') return FlagsResult$({ work, flags: storedFlags(work, a) })
       if (it === 'Group') return groupFlags(work, a, r, node)
       if (it === 'Clone') return cloneFlags(work, a, itemAt(work.resources, r, '37:34').members, node)
       return cloneFlags(work, a, performingInstances(work, a, r), node)
@@ -82,10 +84,10 @@ export function effectiveFlags(work: Work_, a: number, node: number | null): See
  * A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
  * if it marks completion and a member's action is unrunnable.
  */
-export function groupFlags(given2: Work_, a: number, r: number, node: number | null): Seen {
-  let work: Work_ = given2
+export function groupFlags(given2: SchedulerState, a: number, r: number, node: number | null): FlagsResult {
+  let work: SchedulerState = given2
   const task = itemAt(work.actions, a, '46:14').task
-  let flags: Flags = Flags$({ optional: true, runnable: true, migratable: false })
+  let flags: ActionFlags = ActionFlags$({ optional: true, runnable: true, migratable: false })
   for (const m of itemAt(work.resources, r, '48:12').members.items) {
     const own = ownTask(work, m, task)
     const b = latestAction(work, m, own, node)
@@ -113,13 +115,13 @@ export function groupFlags(given2: Work_, a: number, r: number, node: number | n
       }
     }
   }
-  return Seen$({ work, flags })
+  return FlagsResult$({ work, flags })
 }
 
 /**
  * The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
  */
-export function performingInstances(work: Work_, a: number, bundle: number): List<number> {
+export function performingInstances(work: SchedulerState, a: number, bundle: number): List<number> {
   const task = taskCompletedBy(itemAt(work.actions, a, '72:30').task)
   const clone = cloneIn(work, bundle)
   if (clone !== null) {
@@ -133,10 +135,10 @@ export function performingInstances(work: Work_, a: number, bundle: number): Lis
 }
 
 /** A clone's action is required if any instance's is, and runnable if any instance's is. */
-export function cloneFlags(given2: Work_, a: number, members: List<number>, node: number | null): Seen {
+export function cloneFlags(given2: SchedulerState, a: number, members: List<number>, node: number | null): FlagsResult {
   return nested(
     () => {
-      let work: Work_ = given2
+      let work: SchedulerState = given2
       const action = itemAt(work.actions, a, '82:16')
       const task = ownTask(work, itemAt(members, 0, '83:28'), action.key.about ?? action.task)
       let anyRunnable: boolean = false as boolean
@@ -164,7 +166,7 @@ export function cloneFlags(given2: Work_, a: number, members: List<number>, node
           }
           anyRunnable = anyRunnable || effective.flags.runnable
           if (anyRunnable && !optional && itemAt(work.resources, i, '97:43').sort === 'Primitive') {
-            return Seen$({ work, flags: Flags$({ optional: false, runnable: true, migratable: false }) })
+            return FlagsResult$({ work, flags: ActionFlags$({ optional: false, runnable: true, migratable: false }) })
           }
         } else {}
       }
@@ -173,7 +175,7 @@ export function cloneFlags(given2: Work_, a: number, members: List<number>, node
           actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '103:5'), { runnable: false }), '103:5'),
         })
       }
-      return Seen$({ work, flags: Flags$({ optional, runnable: anyRunnable, migratable: false }) })
+      return FlagsResult$({ work, flags: ActionFlags$({ optional, runnable: anyRunnable, migratable: false }) })
     },
     '80:1',
   )
@@ -182,7 +184,7 @@ export function cloneFlags(given2: Work_, a: number, members: List<number>, node
 /**
  * The flags of an action as an ordering sees them on `node`. A clone's action is runnable if it is runnable on any node.
  */
-export function flagsForOrdering(work: Work_, a: number, node: number | null): Seen {
+export function flagsForOrdering(work: SchedulerState, a: number, node: number | null): FlagsResult {
   const all = effectiveFlags(work, a, null)
   const clone: boolean = given(
     itemAt(work.actions, a, '111:21').resource,
@@ -196,5 +198,14 @@ export function flagsForOrdering(work: Work_, a: number, node: number | null): S
     return all
   }
   const here = effectiveFlags(all.work, a, node)
-  return Seen$({ work: here.work, flags: alter(here.flags, { runnable: here.flags.runnable || all.flags.runnable }) })
+  return FlagsResult$({
+    work: here.work,
+    flags: alter(here.flags, { runnable: here.flags.runnable || all.flags.runnable }),
+  })
 }
+
+// The serialised names, for programs that import them.
+export type Flags = ActionFlags
+export const FlagsShape = ActionFlagsShape
+export type Seen = FlagsResult
+export const SeenShape = FlagsResultShape

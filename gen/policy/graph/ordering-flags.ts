@@ -6,8 +6,17 @@ import { List, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import { findActions, latestAction, relate, taskKey } from '../../policy/actions/actions.ts'
 import { assignTo, compatibleInstance } from '../../policy/assign/assignment.ts'
 import { blockBy, makeRequired, makeUnmigratable, makeUnrunnable } from '../../policy/graph/action-updates.ts'
-import { type Flags, effectiveFlags, ownTask } from '../../policy/graph/collective-flags.ts'
-import { type Bond, type Task, type Work_, promoted, roleOf, started, stopped, unknown_ } from '../../policy/state.ts'
+import { type ActionFlags, effectiveFlags, ownTask } from '../../policy/graph/collective-flags.ts'
+import {
+  type OrderingFlag,
+  type SchedulerState,
+  type Task,
+  promoted,
+  roleOf,
+  started,
+  stopped,
+  unknown_,
+} from '../../policy/state.ts'
 import { instancesIn } from '../../policy/unpack/replicas.ts'
 import { interleaved } from '../../policy/unpack/resources.ts'
 
@@ -23,10 +32,10 @@ import { interleaved } from '../../policy/unpack/resources.ts'
 const file = 'spec/policy/graph/ordering-flags.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-const Bond$Implies$Implied$Restarts = setOf<Bond>(['Implies', 'Implied', 'Restarts'])
+const Bond$Implies$Implied$Restarts = setOf<OrderingFlag>(['Implies', 'Implied', 'Restarts'])
 
 /** The flags that can change an action, in the order in which they are applied. */
-export const propagatingFlags: List<Bond> = List.of<Bond>(
+export const propagatingFlags: List<OrderingFlag> = List.of<OrderingFlag>(
   'Implies',
   'Restarts',
   'Implied',
@@ -42,14 +51,14 @@ export const propagatingFlags: List<Bond> = List.of<Bond>(
  * graph/collective-flags.mu).
  */
 export function applyOrderingFlags(
-  work: Work_,
+  work: SchedulerState,
   first2: number,
   next: number,
-  orderFlags: SortedSet<Bond>,
-  flags: Flags,
-  nextFlags: Flags,
-): Work_ {
-  let work2: Work_ = work
+  orderFlags: SortedSet<OrderingFlag>,
+  flags: ActionFlags,
+  nextFlags: ActionFlags,
+): SchedulerState {
+  let work2: SchedulerState = work
   const node = itemAt(work2.actions, next, '38:14').host
   if (has(orderFlags, 'ImpliesThere')) {
     work2 = propagateFlag(work2, first2, next, itemAt(work2.actions, first2, '40:46').host, flags, 'Implies')
@@ -88,8 +97,8 @@ export function applyOrderingFlags(
 }
 
 /** Puts an action in the graph even if it is optional. */
-export function keepInGraph(work: Work_, a: number): Work_ {
-  let work2: Work_ = work
+export function keepInGraph(work: SchedulerState, a: number): SchedulerState {
+  let work2: SchedulerState = work
   if (itemAt(work2.actions, a, '69:6').shown) {
     return work2
   }
@@ -101,13 +110,13 @@ export function keepInGraph(work: Work_, a: number): Work_ {
 
 /** Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle. */
 export function propagateFlag(
-  given2: Work_,
+  given2: SchedulerState,
   first2: number,
   next: number,
   node: number | null,
-  flags: Flags,
-  orderFlag: Bond,
-): Work_ {
+  flags: ActionFlags,
+  orderFlag: OrderingFlag,
+): SchedulerState {
   return nested(
     () => {
       const concerned: number | null = (orderFlag === 'Implied'
@@ -134,7 +143,13 @@ export function propagateFlag(
  * Applies one flag if the action that it would change belongs to no resource. For `ThenImpliesFirst`, a required `first` becomes
  * unrunnable.
  */
-export function applyToNodeAction(given2: Work_, first2: number, next: number, flags: Flags, orderFlag: Bond): Work_ {
+export function applyToNodeAction(
+  given2: SchedulerState,
+  first2: number,
+  next: number,
+  flags: ActionFlags,
+  orderFlag: OrderingFlag,
+): SchedulerState {
   if (orderFlag === 'Implies' && !flags.optional) {
     return makeRequired(given2, next, next)
   }
@@ -145,23 +160,23 @@ export function applyToNodeAction(given2: Work_, first2: number, next: number, f
 }
 
 /** The members or instances of the resource of `next`. */
-export function membersAfter(work: Work_, next: number): List<number> {
+export function membersAfter(work: SchedulerState, next: number): List<number> {
   const r = itemAt(work.actions, next, '110:69').resource
   if (r !== null) return instancesIn(work, r)
   return List.of<number>()
 }
 
 export function propagateToMembers(
-  work: Work_,
+  work: SchedulerState,
   first2: number,
   next: number,
   node: number | null,
-  flags: Flags,
-  orderFlag: Bond,
-): Work_ {
+  flags: ActionFlags,
+  orderFlag: OrderingFlag,
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       for (const m of membersAfter(work2, next).items) {
         const a = latestAction(work2, m, itemAt(work2.actions, next, '124:30').task, node)
         if (a !== null) {
@@ -175,13 +190,13 @@ export function propagateToMembers(
 }
 
 export function propagateToInstances(
-  given2: Work_,
+  given2: SchedulerState,
   first2: number,
   next: number,
   node: number | null,
-  flags: Flags,
-  orderFlag: Bond,
-): Work_ {
+  flags: ActionFlags,
+  orderFlag: OrderingFlag,
+): SchedulerState {
   return nested(
     () => {
       if (itemAt(given2.actions, next, '138:6').resource === null) {
@@ -190,7 +205,7 @@ export function propagateToInstances(
       if (interleaves(given2, first2, next)) {
         return applyInterleaved(given2, first2, next, node, orderFlag)
       }
-      let work: Work_ = applyFlag(given2, first2, next, flags, orderFlag)
+      let work: SchedulerState = applyFlag(given2, first2, next, flags, orderFlag)
       for (const i of membersAfter(work, next).items) {
         const a = latestAction(work, i, itemAt(work.actions, next, '144:30').task, node)
         if (a !== null) {
@@ -210,7 +225,7 @@ export function propagateToInstances(
  * Whether a relation between two clones or bundles is interleaved. The dependent's option decides: that is the resource of
  * `first` when stopping or demoting, and that of `next` otherwise.
  */
-export function interleaves(work: Work_, first2: number, next: number): boolean {
+export function interleaves(work: SchedulerState, first2: number, next: number): boolean {
   const r = itemAt(work.actions, first2, '157:11').resource ?? -1
   const s = itemAt(work.actions, next, '158:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || !hasInstances(work, r) || !hasInstances(work, s)) {
@@ -221,7 +236,7 @@ export function interleaves(work: Work_, first2: number, next: number): boolean 
 }
 
 /** Whether a resource has instances. */
-export function hasInstances(work: Work_, r: number): boolean {
+export function hasInstances(work: SchedulerState, r: number): boolean {
   return itemAt(work.resources, r, '168:3').sort === 'Clone' || itemAt(work.resources, r, '168:41').sort === 'Bundle'
 }
 
@@ -230,15 +245,15 @@ export function hasInstances(work: Work_, r: number): boolean {
  * or demote, instances are paired by their current nodes (`useCurrent`), and otherwise by their assigned nodes.
  */
 export function applyInterleaved(
-  work: Work_,
+  work: SchedulerState,
   first2: number,
   next: number,
   node: number | null,
-  orderFlag: Bond,
-): Work_ {
+  orderFlag: OrderingFlag,
+): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       const r = itemAt(work2.actions, first2, '173:11').resource ?? 0
       const action = itemAt(work2.actions, first2, '174:16')
       const useCurrent = action.task === 'Stopped' || action.task === 'Demoted'
@@ -280,7 +295,7 @@ export function applyInterleaved(
  * in it.
  */
 export function instanceAction(
-  work: Work_,
+  work: SchedulerState,
   r: number,
   task: Task,
   node: number | null,
@@ -302,12 +317,12 @@ export function isRoleTask(task: Task): boolean {
 }
 
 export function orderPairIfPresent(
-  given2: Work_,
+  given2: SchedulerState,
   first2: number | null,
   next: number | null,
   node: number | null,
-  orderFlag: Bond,
-): Work_ {
+  orderFlag: OrderingFlag,
+): SchedulerState {
   return nested(
     () => {
       if (first2 !== null) if (next !== null) return orderPair(given2, first2, next, node, orderFlag)
@@ -319,11 +334,17 @@ export function orderPairIfPresent(
 }
 
 /** Orders the actions of two interleaved instances, and applies the flag to them. */
-export function orderPair(given2: Work_, a: number, b: number, node: number | null, orderFlag: Bond): Work_ {
+export function orderPair(
+  given2: SchedulerState,
+  a: number,
+  b: number,
+  node: number | null,
+  orderFlag: OrderingFlag,
+): SchedulerState {
   return nested(
     () => {
       const count = size(given2.ties)
-      let work: Work_ = relate(given2, a, b, setOf<Bond>([orderFlag]))
+      let work: SchedulerState = relate(given2, a, b, setOf<OrderingFlag>([orderFlag]))
       if (size(work.ties) > count) {
         work = alter(work, { moved: append(work.moved, b) })
       }
@@ -335,9 +356,9 @@ export function orderPair(given2: Work_, a: number, b: number, node: number | nu
 }
 
 /** Unassigns and stops an instance that has no partner for a mandatory interleaved ordering. */
-export function stopUnpairedInstance(given2: Work_, i: number, next: number): Work_ {
+export function stopUnpairedInstance(given2: SchedulerState, i: number, next: number): SchedulerState {
   const before2 = itemAt(given2.resources, i, '235:16').place
-  let work: Work_ = assignTo(given2, i, null, true, true)
+  let work: SchedulerState = assignTo(given2, i, null, true, true)
   if (before2 !== null) {
     work = alter(work, {
       moved: concat(concat(work.moved, findActions(work, i, taskKey('Stop'), null)), List.of<number>(next)),
@@ -347,7 +368,13 @@ export function stopUnpairedInstance(given2: Work_, i: number, next: number): Wo
 }
 
 /** Applies one flag to the two actions themselves, ignoring members. */
-export function applyFlag(given2: Work_, first2: number, next: number, flags: Flags, flag: Bond): Work_ {
+export function applyFlag(
+  given2: SchedulerState,
+  first2: number,
+  next: number,
+  flags: ActionFlags,
+  flag: OrderingFlag,
+): SchedulerState {
   const a = itemAt(given2.actions, first2, '245:11')
   const b = itemAt(given2.actions, next, '246:11')
   if (flag === 'Implies') return b.optional && !flags.optional && !a.migratable
@@ -367,14 +394,14 @@ export function applyFlag(given2: Work_, first2: number, next: number, flags: Fl
   return given2
 }
 
-export function roleAt(work: Work_, a: number): number {
+export function roleAt(work: SchedulerState, a: number): number {
   const r = itemAt(work.actions, a, '265:54').resource
   if (r !== null) return itemAt(work.resources, r, '266:14').role
   return unknown_
 }
 
 /** Makes `first` unmigratable if `next` is unmigratable. */
-export function propagateUnmigratable(work: Work_, first2: number, next: number): Work_ {
+export function propagateUnmigratable(work: SchedulerState, first2: number, next: number): SchedulerState {
   return itemAt(work.actions, next, '272:6').migratable ? work : makeUnmigratable(work, first2, next)
 }
 
@@ -382,7 +409,12 @@ export function propagateUnmigratable(work: Work_, first2: number, next: number)
  * Applies `ThenImpliesFirst` if `next` is required. `first` becomes required only if its effective flags already say so, and
  * unmigratable if `next` is unmigratable.
  */
-export function applyThenImpliesFirst(given2: Work_, first2: number, next: number, flags: Flags): Work_ {
+export function applyThenImpliesFirst(
+  given2: SchedulerState,
+  first2: number,
+  next: number,
+  flags: ActionFlags,
+): SchedulerState {
   const b = itemAt(given2.actions, next, '277:11')
   if (b.optional) {
     return given2
@@ -391,15 +423,15 @@ export function applyThenImpliesFirst(given2: Work_, first2: number, next: numbe
   return flags.migratable ? propagateUnmigratable(work, first2, next) : work
 }
 
-export function applyUnmigratableThenBlocks(given2: Work_, first2: number, next: number): Work_ {
+export function applyUnmigratableThenBlocks(given2: SchedulerState, first2: number, next: number): SchedulerState {
   const b = itemAt(given2.actions, next, '284:11')
   const work = b.migratable && b.runnable ? given2 : blockBy(given2, first2, next)
   return b.optional ? work : makeRequired(work, first2, next)
 }
 
 /** Turns a pseudo-action into a real action. */
-export function clearPseudo(work: Work_, a: number): Work_ {
-  let work2: Work_ = work
+export function clearPseudo(work: SchedulerState, a: number): SchedulerState {
+  let work2: SchedulerState = work
   if (!itemAt(work2.actions, a, '291:10').pseudo) {
     return work2
   }
@@ -414,8 +446,8 @@ export function clearPseudo(work: Work_, a: number): Work_ {
  * Applies `IntermediateStop`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the
  * same managed resource. A required stop that is unrunnable blocks `next`.
  */
-export function applyIntermediateStop(work: Work_, first2: number, next: number): Work_ {
-  let work2: Work_ = work
+export function applyIntermediateStop(work: SchedulerState, first2: number, next: number): SchedulerState {
+  let work2: SchedulerState = work
   const b = itemAt(work2.actions, next, '299:11')
   const same2 = itemAt(work2.actions, first2, '300:14').resource === b.resource
   const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '302:16').managed : false)
@@ -435,7 +467,7 @@ export function applyIntermediateStop(work: Work_, first2: number, next: number)
  * Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already
  * stopped, or started on that node, as `next` would leave it.
  */
-export function applyAsymmetric(given2: Work_, first2: number, next: number): Work_ {
+export function applyAsymmetric(given2: SchedulerState, first2: number, next: number): SchedulerState {
   const b = itemAt(given2.actions, next, '315:11')
   if (itemAt(given2.actions, first2, '316:6').runnable) {
     return given2

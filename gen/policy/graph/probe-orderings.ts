@@ -10,7 +10,14 @@ import { compatibleInstance } from '../../policy/assign/assignment.ts'
 import { inverse, isStartOrPromote } from '../../policy/constraints/orders.ts'
 import { hasInstances } from '../../policy/graph/ordering-flags.ts'
 import { actionsAt } from '../../policy/graph/relations.ts'
-import { type Bond, BondShape, type Tie, type Work_, topOf, unknown_ } from '../../policy/state.ts'
+import {
+  type ActionRelation,
+  type OrderingFlag,
+  OrderingFlagShape,
+  type SchedulerState,
+  topOf,
+  unknown_,
+} from '../../policy/state.ts'
 import { interleaved } from '../../policy/unpack/resources.ts'
 
 /**
@@ -23,28 +30,33 @@ const file = 'spec/policy/graph/probe-orderings.mu'
 const { itemAt, round } = partialOps(file)
 
 /** An ordering of `action` after all probes of `resource`. */
-export type Caution = Rec & { readonly resource: number; readonly action: number; readonly bonds: SortedSet<Bond> }
+export type ProbeOrdering = Rec & {
+  readonly resource: number
+  readonly action: number
+  /** flags */ readonly bonds: SortedSet<OrderingFlag>
+}
 
-export const CautionShape: RecordShape = {
+export const ProbeOrderingShape: RecordShape = {
   kind: 'record',
   name: 'Caution',
+  source: 'ProbeOrdering',
   tag: false,
   fields: [
     { name: 'resource', shape: { kind: 'int' } },
     { name: 'action', shape: { kind: 'int' } },
-    { name: 'bonds', shape: { kind: 'set', of: BondShape } },
+    { name: 'bonds', source: 'flags', shape: { kind: 'set', of: OrderingFlagShape } },
   ],
 }
 
-const Caution$ = maker<Caution>('resource', 'action', 'bonds')
+const ProbeOrdering$ = maker<ProbeOrdering>('resource', 'action', 'bonds')
 
-const Bond$After = setOf<Bond>(['After'])
-const Bond$SameNodeRequired = setOf<Bond>(['SameNodeRequired'])
-const Bond$Room = setOf<Bond>(['Room'])
-const Bond$Unmigrated$SameNode = setOf<Bond>(['Unmigrated', 'SameNode'])
-const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$SameNodeRequired = setOf<OrderingFlag>(['SameNodeRequired'])
+const Bond$Room = setOf<OrderingFlag>(['Room'])
+const Bond$Unmigrated$SameNode = setOf<OrderingFlag>(['Unmigrated', 'SameNode'])
+const Bond$After$Blocks = setOf<OrderingFlag>(['After', 'Blocks'])
 
-export function probesOf(work: Work_, r: number): List<number> {
+export function probesOf(work: SchedulerState, r: number): List<number> {
   return findActions(work, r, taskKey('Monitor'), null)
 }
 
@@ -52,16 +64,16 @@ export function probesOf(work: Work_, r: number): List<number> {
  * Collects the probe orderings. This must precede `propagateActionFlags`, which redirects relations to the completion of a
  * collective. The orderings are added after it, because most of them concern actions that turn out to be optional.
  */
-export function collectProbeOrderings(work: Work_): List<Caution> {
+export function collectProbeOrderings(work: SchedulerState): List<ProbeOrdering> {
   if (!work.options.probes) {
-    return List.of<Caution>()
+    return List.of<ProbeOrdering>()
   }
   const probed = new List<boolean>(indices(work.resources).items.map(r => size(probesOf(work, r)) !== 0))
-  let all: List<Caution> = List.of<Caution>()
+  let all: List<ProbeOrdering> = List.of<ProbeOrdering>()
   if (work.resources.items.some(r2 => size(r2.active) !== 0)) {
     for (const r4 of indices(probed).items.filter(r3 => itemAt(probed, r3, '26:48'))) {
       for (const a of restartsCausedBy(work, r4).items) {
-        all = append(all, Caution$({ resource: r4, action: a, bonds: Bond$After }))
+        all = append(all, ProbeOrdering$({ resource: r4, action: a, bonds: Bond$After }))
       }
     }
   }
@@ -75,7 +87,7 @@ export function collectProbeOrderings(work: Work_): List<Caution> {
             ? o.bonds
             : union(intersect(o.bonds, Bond$Unmigrated$SameNode), Bond$After)
           for (const a2 of actionsAt(work, o.next).items) {
-            all = append(all, Caution$({ resource: r5, action: a2, bonds: orderFlags }))
+            all = append(all, ProbeOrdering$({ resource: r5, action: a2, bonds: orderFlags }))
           }
           break matched
         }
@@ -89,12 +101,12 @@ export function collectProbeOrderings(work: Work_): List<Caution> {
 }
 
 /** Whether `next` is an action of `r` itself, or the stop of its container. */
-export function isOwn(work: Work_, r: number, next: Subject): boolean {
+export function isOwn(work: SchedulerState, r: number, next: Subject): boolean {
   return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '48:70').container
 }
 
 /** The stops and demotions of other primitives that a start of `r` could cause through orderings. */
-export function restartsCausedBy(work: Work_, r: number): List<number> {
+export function restartsCausedBy(work: SchedulerState, r: number): List<number> {
   let frontier: SortedSet<number> = emptySet<number>()
   for (const p of probesOf(work, r).items) {
     frontier = union(
@@ -149,7 +161,7 @@ export function restartsCausedBy(work: Work_, r: number): List<number> {
 /**
  * Whether a restart propagates along a relation: through `FirstImpliesThen`, or from a collective resource to a member.
  */
-export function propagatesRestart(work: Work_, r: number, relation: Tie): boolean {
+export function propagatesRestart(work: SchedulerState, r: number, relation: ActionRelation): boolean {
   if (has(relation.bonds, 'Implies')) {
     return true
   }
@@ -167,8 +179,8 @@ export function propagatesRestart(work: Work_, r: number, relation: Tie): boolea
 }
 
 /** Adds the collected orderings for the actions that are required or marked `alwaysInGraph`. */
-export function addProbeOrderings(work: Work_, all: List<Caution>): Work_ {
-  let work2: Work_ = work
+export function addProbeOrderings(work: SchedulerState, all: List<ProbeOrdering>): SchedulerState {
+  let work2: SchedulerState = work
   for (const c of all.items) {
     const next = itemAt(work2.actions, c.action, '99:16')
     if (!next.optional || next.shown) {
@@ -189,8 +201,8 @@ export function addProbeOrderings(work: Work_, all: List<Caution>): Work_ {
 /**
  * If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
  */
-export function blockUnprobedInstances(work: Work_): Work_ {
-  let work2: Work_ = work
+export function blockUnprobedInstances(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const p of indices(work2.actions).items.filter(
     a => !itemAt(work2.actions, a, '116:15').runnable &&
       same(itemAt(work2.actions, a, '116:44').key, taskKey('Monitor'))
@@ -209,3 +221,7 @@ export function blockUnprobedInstances(work: Work_): Work_ {
   }
   return work2
 }
+
+// The serialised names, for programs that import them.
+export type Caution = ProbeOrdering
+export const CautionShape = ProbeOrderingShape

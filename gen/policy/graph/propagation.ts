@@ -26,10 +26,10 @@ import { applyOrderingFlags } from '../../policy/graph/ordering-flags.ts'
 import {
   type Action,
   ActionShape,
-  type Bond,
+  type OrderingFlag,
+  type SchedulerState,
+  SchedulerStateShape,
   type Task,
-  WorkShape,
-  type Work_,
   assignedNodeOf,
 } from '../../policy/state.ts'
 
@@ -49,37 +49,45 @@ const { int, itemAt, replaceAt, round } = partialOps(file)
  * `stable` is a cache. For an optional pseudo-action of a clone, it holds a snapshot of all actions from when `isStable` last held.
  * That result remains valid while the actions equal the snapshot.
  */
-export type Swept = Rec & { readonly work: Work_; readonly calm: SortedMap<number, List<Action>> }
+export type UpdateResult = Rec & {
+  readonly work: SchedulerState
+  /** stable */ readonly calm: SortedMap<number, List<Action>>
+}
 
-export const SweptShape: RecordShape = {
+export const UpdateResultShape: RecordShape = {
   kind: 'record',
   name: 'Swept',
+  source: 'UpdateResult',
   tag: false,
   fields: [
-    { name: 'work', shape: WorkShape },
-    { name: 'calm', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'list', of: ActionShape } } },
+    { name: 'work', shape: SchedulerStateShape },
+    {
+      name: 'calm',
+      source: 'stable',
+      shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'list', of: ActionShape } },
+    },
   ],
 }
 
-const Swept$ = maker<Swept>('work', 'calm')
+const UpdateResult$ = maker<UpdateResult>('work', 'calm')
 
-const Bond$After$Blocks$ShowsFirst = setOf<Bond>(['After', 'Blocks', 'ShowsFirst'])
-const Bond$After$ShowsNext = setOf<Bond>(['After', 'ShowsNext'])
-const Bond$After = setOf<Bond>(['After'])
+const Bond$After$Blocks$ShowsFirst = setOf<OrderingFlag>(['After', 'Blocks', 'ShowsFirst'])
+const Bond$After$ShowsNext = setOf<OrderingFlag>(['After', 'ShowsNext'])
+const Bond$After = setOf<OrderingFlag>(['After'])
 
 /**
  * The flags of relations from a clone's pseudo-action to an instance's action. `fromInstanceFlags` has those of the opposite
  * direction.
  */
-export const toInstanceFlags: SortedSet<Bond> = Bond$After$Blocks$ShowsFirst
+export const toInstanceFlags: SortedSet<OrderingFlag> = Bond$After$Blocks$ShowsFirst
 
-export const fromInstanceFlags: SortedSet<Bond> = Bond$After$ShowsNext
+export const fromInstanceFlags: SortedSet<OrderingFlag> = Bond$After$ShowsNext
 
 /**
  * Blocks the dependents of unrunnable starts and promotions, and then visits actions from a worklist until none changes.
  */
-export function propagateActionFlags(work: Work_): Work_ {
-  let work2: Work_ = work
+export function propagateActionFlags(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const a of reverse(indices(work2.actions)).items) {
     work2 = blockDependents(work2, a)
   }
@@ -122,7 +130,7 @@ export function propagateActionFlags(work: Work_): Work_ {
   return work2
 }
 
-export function updateAction(given2: Work_, next: number): Work_ {
+export function updateAction(given2: SchedulerState, next: number): SchedulerState {
   return applyPredecessors(given2, next, emptyMap<number, List<Action>>()).work
 }
 
@@ -130,11 +138,15 @@ export function updateAction(given2: Work_, next: number): Work_ {
  * Applies all relations that lead to the action `next`. A clone has a relation with each instance, and computing its effective
  * flags for each would take quadratic time, so that is skipped while `isStable` holds.
  */
-export function applyPredecessors(given2: Work_, next: number, known: SortedMap<number, List<Action>>): Swept {
+export function applyPredecessors(
+  given2: SchedulerState,
+  next: number,
+  known: SortedMap<number, List<Action>>,
+): UpdateResult {
   if (itemAt(given2.actions, next, '56:6').least > 0) {
-    return Swept$({ work: updateMinRunnable(given2, next), calm: known })
+    return UpdateResult$({ work: updateMinRunnable(given2, next), calm: known })
   }
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   let stable: SortedMap<number, List<Action>> = known
   for (const t of reverse(itemAt(work.before, next, '61:20')).items) {
     const relation = itemAt(work.ties, t, '62:20')
@@ -158,14 +170,14 @@ export function applyPredecessors(given2: Work_, next: number, known: SortedMap<
       work = applyRelation(work, t)
     }
   }
-  return Swept$({ work, calm: stable })
+  return UpdateResult$({ work, calm: stable })
 }
 
 /**
  * If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `toInstanceFlags` or
  * `fromInstanceFlags` flags, returns the pseudo-action.
  */
-export function clonePseudoActionOf(work: Work_, t: number): number | null {
+export function clonePseudoActionOf(work: SchedulerState, t: number): number | null {
   const relation = itemAt(work.ties, t, '91:18')
   if (has(relation.bonds, 'ShowsFirst') &&
     subset(relation.bonds, toInstanceFlags) &&
@@ -178,7 +190,7 @@ export function clonePseudoActionOf(work: Work_, t: number): number | null {
   return fromInstance ? relation.next : null
 }
 
-export function isOfInstance(work: Work_, a: number, pseudoAction: number): boolean {
+export function isOfInstance(work: SchedulerState, a: number, pseudoAction: number): boolean {
   const r = itemAt(work.actions, a, '105:11').resource ?? -1
   const clone = itemAt(work.actions, pseudoAction, '106:15').resource ?? -1
   return r >= 0 &&
@@ -192,7 +204,7 @@ export function isOfInstance(work: Work_, a: number, pseudoAction: number): bool
  * Whether `flagsForOrdering` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any
  * node.
  */
-export function isStable(work: Work_, pseudoAction: number): boolean {
+export function isStable(work: SchedulerState, pseudoAction: number): boolean {
   const action = itemAt(work.actions, pseudoAction, '118:16')
   const members = itemAt(work.resources, action.resource ?? 0, '119:17').members
   const task = taskCompletedBy(action.key.about ?? action.task)
@@ -206,7 +218,7 @@ export function isStable(work: Work_, pseudoAction: number): boolean {
 }
 
 /** Whether the newest action of `r` with this task exists and is runnable. */
-export function canDo(work: Work_, r: number, task: Task): boolean {
+export function canDo(work: SchedulerState, r: number, task: Task): boolean {
   const a = latestAction(work, r, task, null)
   if (a !== null) return itemAt(work.actions, a, '130:14').runnable
   return false
@@ -215,8 +227,8 @@ export function canDo(work: Work_, r: number, task: Task): boolean {
 /**
  * Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `minRunnable` predecessors are.
  */
-export function updateMinRunnable(given2: Work_, next: number): Work_ {
-  let work: Work_ = given2
+export function updateMinRunnable(given2: SchedulerState, next: number): SchedulerState {
+  let work: SchedulerState = given2
   let ready: number = 0
   for (const t of itemAt(given2.before, next, '138:12').items) {
     const first2 = itemAt(work.ties, t, '139:17').first
@@ -247,7 +259,7 @@ export function updateMinRunnable(given2: Work_, next: number): Work_ {
 }
 
 /** The node of an action. A group's start counts as being on the group's assigned node. */
-export function actionNode(work: Work_, a: number): number | null {
+export function actionNode(work: SchedulerState, a: number): number | null {
   const action = itemAt(work.actions, a, '157:16')
   const r = action.resource
   if (r !== null) {
@@ -263,8 +275,8 @@ export function actionNode(work: Work_, a: number): number | null {
 /**
  * Applies one relation. It is disabled if it does not apply, and replaced if `effectiveFirst` gives a different first action.
  */
-export function applyRelation(work: Work_, t: number): Work_ {
-  let work2: Work_ = work
+export function applyRelation(work: SchedulerState, t: number): SchedulerState {
+  let work2: SchedulerState = work
   const relation = itemAt(work2.ties, t, '166:18')
   if (size(relation.bonds) === 0 ||
     itemAt(work2.actions, relation.first, '168:30').task === 'Monitor' && same(relation.bonds, Bond$After)) {
@@ -274,7 +286,12 @@ export function applyRelation(work: Work_, t: number): Work_ {
   const nextNode = actionNode(work2, relation.next)
   if (has(relation.bonds, 'SameNode') && firstNode !== null && nextNode !== null && firstNode !== nextNode) {
     work2 = alter(work2, {
-      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '174:5'), { bonds: emptySet<Bond>() }), '174:5'),
+      ties: replaceAt(
+        work2.ties,
+        t,
+        alter(itemAt(work2.ties, t, '174:5'), { bonds: emptySet<OrderingFlag>() }),
+        '174:5',
+      ),
     })
     return work2
   }
@@ -282,7 +299,12 @@ export function applyRelation(work: Work_, t: number): Work_ {
     !itemAt(work2.actions, relation.first, '178:13').runnable &&
     isResourceActive(work2, relation.first)) {
     work2 = alter(work2, {
-      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '180:5'), { bonds: emptySet<Bond>() }), '180:5'),
+      ties: replaceAt(
+        work2.ties,
+        t,
+        alter(itemAt(work2.ties, t, '180:5'), { bonds: emptySet<OrderingFlag>() }),
+        '180:5',
+      ),
     })
     return work2
   }
@@ -298,7 +320,12 @@ export function applyRelation(work: Work_, t: number): Work_ {
     work2 = relate(work2, first2, relation.next, relation.bonds)
     if (size(work2.ties) > count) {
       work2 = alter(work2, {
-        ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '191:7'), { bonds: emptySet<Bond>() }), '191:7'),
+        ties: replaceAt(
+          work2.ties,
+          t,
+          alter(itemAt(work2.ties, t, '191:7'), { bonds: emptySet<OrderingFlag>() }),
+          '191:7',
+        ),
       })
       work2 = alter(work2, { moved: append(work2.moved, relation.next) })
     }
@@ -322,13 +349,13 @@ export function applyRelation(work: Work_, t: number): Work_ {
 }
 
 /** Whether an action belongs to a primitive or to no resource, so that its effective flags are its stored flags. */
-export function isPrimitive(work: Work_, a: number): boolean {
+export function isPrimitive(work: SchedulerState, a: number): boolean {
   const r = itemAt(work.actions, a, '213:60').resource
   if (r !== null) return itemAt(work.resources, r, '214:14').sort === 'Primitive'
   return true
 }
 
-export function isResourceActive(work: Work_, a: number): boolean {
+export function isResourceActive(work: SchedulerState, a: number): boolean {
   const r = itemAt(work.actions, a, '218:65').resource
   if (r !== null) return size(itemAt(work.resources, r, '219:14').active) !== 0
   return false
@@ -338,7 +365,7 @@ export function isResourceActive(work: Work_, a: number): boolean {
  * The action that `next` really waits for. An ordering after another collective's task waits for its completion (running instead
  * of start), or for the confirmed post notification if there is one.
  */
-export function effectiveFirst(work: Work_, first2: number, next: number): number {
+export function effectiveFirst(work: SchedulerState, first2: number, next: number): number {
   const action = itemAt(work.actions, first2, '226:16')
   const r = action.resource ?? -1
   const s = itemAt(work.actions, next, '228:11').resource ?? -1
@@ -353,3 +380,7 @@ export function effectiveFirst(work: Work_, first2: number, next: number): numbe
   const key = resource.notify && resource.sort !== 'Group' ? notifyKey(task, 'confirmed-post') : taskKey(task)
   return last(findActions(work, r, key, null)) ?? first2
 }
+
+// The serialised names, for programs that import them.
+export type Swept = UpdateResult
+export const SweptShape = UpdateResultShape

@@ -5,11 +5,11 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, setOf } from '../../../src/core/value.ts'
 import { ensureAction, findActions, relate } from '../../policy/actions/actions.ts'
 import {
-  type Bond,
-  type End,
   type Ordering,
+  type OrderingEnd,
+  type OrderingFlag,
+  type SchedulerState,
   type Task,
-  type Work_,
   roleOf,
   stopped,
   unpromoted,
@@ -23,17 +23,17 @@ import {
 const file = 'spec/policy/graph/relations.mu'
 const { itemAt } = partialOps(file)
 
-const Bond$Implies = setOf<Bond>(['Implies'])
+const Bond$Implies = setOf<OrderingFlag>(['Implies'])
 
-export function expandOrderings(work: Work_): Work_ {
-  let work2: Work_ = work
+export function expandOrderings(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   for (const o of work2.orderings.items) {
     work2 = expand(work2, o)
   }
   return work2
 }
 
-export function resourceAt(work: Work_, end: End): number | null {
+export function resourceAt(work: SchedulerState, end: OrderingEnd): number | null {
   if (end.kind === 'Done') {
     const { action: a } = end
     return itemAt(work.actions, a, '12:19').resource
@@ -42,7 +42,7 @@ export function resourceAt(work: Work_, end: End): number | null {
   return r
 }
 
-export function actionsAt(work: Work_, end: End): List<number> {
+export function actionsAt(work: SchedulerState, end: OrderingEnd): List<number> {
   if (end.kind === 'Done') {
     const { action: a } = end
     return List.of<number>(a)
@@ -55,8 +55,8 @@ export function actionsAt(work: Work_, end: End): List<number> {
  * Relates every matching first action to every matching next action. The stop of a dangling migration does not make its own
  * resource restart.
  */
-export function expand(work: Work_, o: Ordering): Work_ {
-  let work2: Work_ = work
+export function expand(work: SchedulerState, o: Ordering): SchedulerState {
+  let work2: SchedulerState = work
   let firsts: List<number> = actionsAt(work2, o.first)
   const r = resourceAt(work2, o.first)
   const s = resourceAt(work2, o.next)
@@ -88,7 +88,7 @@ export function expand(work: Work_, o: Ordering): Work_ {
 }
 
 /** Whether a stop or demotion is unnecessary, because the resource already has the resulting role. */
-export function isUnnecessary(work: Work_, r: number, task: Task): boolean {
+export function isUnnecessary(work: SchedulerState, r: number, task: Task): boolean {
   const role = roleOf(work, r)
   return role === stopped && task === 'Stop' || role === unpromoted && task === 'Demote'
 }

@@ -22,7 +22,7 @@ import {
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import { taskKey } from '../../policy/actions/actions.ts'
-import type { Bond, Tie, Work_ } from '../../policy/state.ts'
+import type { ActionRelation, OrderingFlag, SchedulerState } from '../../policy/state.ts'
 import { containerOf } from '../../policy/unpack/remotes.ts'
 
 /**
@@ -33,18 +33,18 @@ import { containerOf } from '../../policy/unpack/remotes.ts'
 const file = 'spec/policy/graph/synapses.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-const Bond$After$ShowsFirst$ShowsNext = setOf<Bond>(['After', 'ShowsFirst', 'ShowsNext'])
-const Bond$After = setOf<Bond>(['After'])
-const Bond$Room = setOf<Bond>(['Room'])
+const Bond$After$ShowsFirst$ShowsNext = setOf<OrderingFlag>(['After', 'ShowsFirst', 'ShowsNext'])
+const Bond$After = setOf<OrderingFlag>(['After'])
+const Bond$Room = setOf<OrderingFlag>(['Room'])
 
 /** The flags that do not make an action wait for an unrunnable predecessor. */
-export const nonBlockingFlags: SortedSet<Bond> = Bond$After$ShowsFirst$ShowsNext
+export const nonBlockingFlags: SortedSet<OrderingFlag> = Bond$After$ShowsFirst$ShowsNext
 
 /**
  * Whether an action is in the graph. It must be runnable, and required or marked `alwaysInGraph`. An unmanaged resource keeps only
  * its monitors, and an agent action needs a usable node.
  */
-export function isInGraph(work: Work_, a: number): boolean {
+export function isInGraph(work: SchedulerState, a: number): boolean {
   const action = itemAt(work.actions, a, '11:16')
   if (!action.runnable || action.optional && !action.shown) {
     return false
@@ -72,7 +72,7 @@ export function isInGraph(work: Work_, a: number): boolean {
  * The actions of the graph: resource by resource, newest first, and then those of bundles and nodes, with the fencing of lost
  * nodes last.
  */
-export function graphOrder(work: Work_): List<number> {
+export function graphOrder(work: SchedulerState): List<number> {
   let all: List<number> = List.of<number>()
   let rest: List<number> = valuesOf(work.events)
   for (const top of work.top.items) {
@@ -96,7 +96,7 @@ export function graphOrder(work: Work_): List<number> {
 /**
  * The creation order of an action. The fencing of a node in `nodesToFence` counts as older than all other actions.
  */
-export function creationOrder(work: Work_, a: number): number {
+export function creationOrder(work: SchedulerState, a: number): number {
   const h = itemAt(work.actions, a, '45:61').host
   if (h !== null) {
     if (same(itemAt(work.actions, a, '46:17').key, taskKey('Fence')) && includes(work.losses, h)) {
@@ -111,7 +111,7 @@ export function creationOrder(work: Work_, a: number): number {
 /**
  * A resource and its descendants, in the order in which their actions enter the graph. A bundle itself is omitted.
  */
-export function graphResources(work: Work_, r: number): List<number> {
+export function graphResources(work: SchedulerState, r: number): List<number> {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '53:18')
@@ -141,8 +141,8 @@ export function graphResources(work: Work_, r: number): List<number> {
 }
 
 /** The valid relations that lead to an action, merged into one for each predecessor. */
-export function relationsBefore(work: Work_, a: number): List<Tie> {
-  const relations = new List<Tie>(
+export function relationsBefore(work: SchedulerState, a: number): List<ActionRelation> {
+  const relations = new List<ActionRelation>(
     sortBy(
       itemAt(work.before, a, '69:59').items.map(t => itemAt(work.ties, t, '69:32')).filter(
         t2 => isValidRelation(work, t2)
@@ -155,7 +155,7 @@ export function relationsBefore(work: Work_, a: number): List<Tie> {
   )) {
     return relations
   }
-  let all: List<Tie> = List.of<Tie>()
+  let all: List<ActionRelation> = List.of<ActionRelation>()
   for (const relation of relations.items) {
     const end = size(all) - 1
     if (end >= 0 && itemAt(all, end, '76:21').first === relation.first) {
@@ -175,7 +175,7 @@ export function relationsBefore(work: Work_, a: number): List<Tie> {
 /**
  * Whether a relation is enabled and permitted. Only `GuestAllowed` may order a container after an action on its own guest node.
  */
-export function isValidRelation(work: Work_, relation: Tie): boolean {
+export function isValidRelation(work: SchedulerState, relation: ActionRelation): boolean {
   const first2 = itemAt(work.actions, relation.first, '87:15')
   const next = itemAt(work.actions, relation.next, '88:14').resource
   return size(relation.bonds) !== 0 &&
@@ -191,7 +191,7 @@ export function isValidRelation(work: Work_, relation: Tie): boolean {
 /**
  * Whether the first action of a relation is an input of the second, even if it is not in the graph (the transition is then invalid).
  */
-export function isInput(work: Work_, relation: Tie): boolean {
+export function isInput(work: SchedulerState, relation: ActionRelation): boolean {
   const first2 = itemAt(work.actions, relation.first, '103:15')
   const orderFlags = relation.bonds
   if (!first2.runnable &&
@@ -208,12 +208,12 @@ export function isInput(work: Work_, relation: Tie): boolean {
 }
 
 /** Whether a relation exists only for utilization or anti-colocation, and so applies only on one node. */
-export function isLocal(relation: Tie): boolean {
+export function isLocal(relation: ActionRelation): boolean {
   return size(relation.bonds) === 1 && (has(relation.bonds, 'Room') || has(relation.bonds, 'SameNodeRequired'))
 }
 
 /** Whether both actions concern the same node. For utilization, a migrate_to counts on its target. */
-export function onOneNode(work: Work_, relation: Tie): boolean {
+export function onOneNode(work: SchedulerState, relation: ActionRelation): boolean {
   const next = itemAt(work.actions, relation.next, '123:14')
   const here = itemAt(work.actions, relation.first, '124:14').host
   if (!has(relation.bonds, 'Room')) {
@@ -229,7 +229,7 @@ export function onOneNode(work: Work_, relation: Tie): boolean {
 /**
  * Whether a clone's action follows that of a failed, unmanaged resource. The clone does not wait for such a stop.
  */
-export function followsUnmanagedFailure(work: Work_, relation: Tie): boolean {
+export function followsUnmanagedFailure(work: SchedulerState, relation: ActionRelation): boolean {
   const r = itemAt(work.actions, relation.first, '138:11').resource ?? -1
   const s = itemAt(work.actions, relation.next, '139:11').resource ?? r
   return r !== s &&
@@ -239,8 +239,8 @@ export function followsUnmanagedFailure(work: Work_, relation: Tie): boolean {
 }
 
 /** Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration. */
-export function breakMigrationCycles(work: Work_): Work_ {
-  let work2: Work_ = work
+export function breakMigrationCycles(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   if (work2.options.placement === 'ByScore') {
     return work2
   }
@@ -251,7 +251,12 @@ export function breakMigrationCycles(work: Work_): Work_ {
       const relation = itemAt(work2.ties, t, '148:22')
       if (same(relation.bonds, Bond$Room) && isInput(work2, relation) && waitsTransitively(work2, relation.first, a2)) {
         work2 = alter(work2, {
-          ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '152:9'), { bonds: emptySet<Bond>() }), '152:9'),
+          ties: replaceAt(
+            work2.ties,
+            t,
+            alter(itemAt(work2.ties, t, '152:9'), { bonds: emptySet<OrderingFlag>() }),
+            '152:9',
+          ),
         })
       }
     }
@@ -260,7 +265,7 @@ export function breakMigrationCycles(work: Work_): Work_ {
 }
 
 /** Whether `a` waits for `other`, directly or transitively. */
-export function waitsTransitively(work: Work_, a: number, other: number): boolean {
+export function waitsTransitively(work: SchedulerState, a: number, other: number): boolean {
   let frontier: SortedSet<number> = setOf<number>([a])
   let seen: SortedSet<number> = frontier
   const limit = size(work.actions)

@@ -4,24 +4,24 @@ import { alter, append, before, concat, emptyMap, pairs, put, size } from '../..
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker, mapOf } from '../../../src/core/value.ts'
 import type {
-  Among,
   Cib,
-  Colocation,
+  ColocationConstraint,
+  ColocationSide,
   Constraint,
   Location,
   NodeEntry,
   Operation,
   Order,
-  Party,
   ResourceEntry,
-  Sort,
+  ResourceVariant,
+  SetOrder,
   Ticket,
 } from '../../policy/cib.ts'
 import { type Fact, type Setting, numeral, settingValue, word } from '../../policy/models/facts.ts'
 import { nodeEntries, valueSet } from '../../policy/models/status.ts'
 import { taskMonitor, taskStart } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
-import type { Block, Rule, Value } from '../../policy/values.ts'
+import type { NameValueSet, Rule, Value } from '../../policy/values.ts'
 
 /** Builds the scheduler's input from a list of facts, as the CIB reader does from XML. */
 
@@ -58,18 +58,25 @@ const Number$ = maker<Setting>('kind', '_1')
 const Word$ = maker<Setting>('kind', '_1')
 const No$ = maker<Setting>('kind')
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
-const Block$ = maker<Block>('rule', 'values')
-const Places$ = maker<Constraint>('kind', '_1')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const WithAs$ = maker<Fact>('kind', 'dependent', 'dependentRole', 'primary', 'primaryRole', 'score', 'attribute')
-const Party$ = maker<Party>('resource', 'role')
-const Colocation$ = maker<Colocation>('name', 'dependent', 'primary', 'score', 'attribute', 'influence')
-const Together$ = maker<Constraint>('kind', '_1')
-const Ordered$ = maker<Constraint>('kind', '_1')
-const Among$ = maker<Among>('order', 'firstSet', 'nextSet', 'neighbours')
-const OrderedAmong$ = maker<Constraint>('kind', '_1')
+const ColocationSide$ = maker<ColocationSide>('resource', 'role')
+const ColocationConstraint$ = maker<ColocationConstraint>(
+  'name',
+  'dependent',
+  'primary',
+  'score',
+  'attribute',
+  'influence',
+)
+const RscColocation$ = maker<Constraint>('kind', '_1')
+const RscOrder$ = maker<Constraint>('kind', '_1')
+const SetOrder$ = maker<SetOrder>('order', 'firstSet', 'nextSet', 'neighbours')
+const RscSetOrder$ = maker<Constraint>('kind', '_1')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
-const Needs$ = maker<Constraint>('kind', '_1')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 const Unowned$ = maker<Constraint>('kind', '_1')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
@@ -80,9 +87,9 @@ export function cibOf(facts: List<Fact>): Cib {
     quorate: true,
     panics: true,
     coordinator: 0,
-    settings: List.of<Block>(valueSet('have-watchdog', Yes$({ kind: 'Yes' }))),
-    resourceDefaults: List.of<Block>(),
-    operationDefaults: List.of<Block>(),
+    settings: List.of<NameValueSet>(valueSet('have-watchdog', Yes$({ kind: 'Yes' }))),
+    resourceDefaults: List.of<NameValueSet>(),
+    operationDefaults: List.of<NameValueSet>(),
     nodes: List.of<NodeEntry>(),
     resources: List.of<ResourceEntry>(),
     constraints: List.of<Constraint>(),
@@ -150,7 +157,7 @@ export function declare(cib: Cib, fact: Fact): Cib {
   return cib2
 }
 
-export function addEntry(cib: Cib, name2: string, variant: Sort, parent: string): Cib {
+export function addEntry(cib: Cib, name2: string, variant: ResourceVariant, parent: string): Cib {
   let cib2: Cib = cib
   const p = entryOf(cib2, parent)
   if (parent !== '') {
@@ -176,7 +183,7 @@ export function addEntry(cib: Cib, name2: string, variant: Sort, parent: string)
         class: 'ocf',
         provider: 'pacemaker',
         type: 'Dummy',
-        meta: List.of<Block>(),
+        meta: List.of<NameValueSet>(),
         operations: List.of<Operation>(),
       }),
     ),
@@ -184,7 +191,13 @@ export function addEntry(cib: Cib, name2: string, variant: Sort, parent: string)
   return cib2
 }
 
-export function addCollective(cib: Cib, name2: string, variant: Sort, parent: string, members: List<string>): Cib {
+export function addCollective(
+  cib: Cib,
+  name2: string,
+  variant: ResourceVariant,
+  parent: string,
+  members: List<string>,
+): Cib {
   let cib2: Cib = cib
   cib2 = addEntry(cib2, name2, variant, parent)
   for (const member of members.items) {
@@ -279,7 +292,7 @@ export function addMeta(cib: Cib, name2: string, options: SortedMap<string, Sett
       e,
       alter(itemAt(cib2.resources, e, '125:3'), {
         meta: concat(
-          new List<Block>(pairs(options).map(([option, value]) => valueSet(option, value))),
+          new List<NameValueSet>(pairs(options).map(([option, value]) => valueSet(option, value))),
           itemAt(cib2.resources, e, '125:85').meta,
         ),
       }),
@@ -307,7 +320,7 @@ export function addOperation(
     interval: int(1000 * interval, '131:51'),
     role,
     values: options,
-    blocks: List.of<Block>(),
+    blocks: List.of<NameValueSet>(),
   })
   cib2 = alter(cib2, {
     resources: replaceAt(
@@ -328,7 +341,7 @@ export function setOption(cib: Cib, fact: Fact): Cib {
     cib2 = alter(cib2, { quorate: false })
   } else if (fact.kind === 'Property') {
     const { name: name2, value } = fact
-    cib2 = alter(cib2, { settings: concat(List.of<Block>(valueSet(name2, value)), cib2.settings) })
+    cib2 = alter(cib2, { settings: concat(List.of<NameValueSet>(valueSet(name2, value)), cib2.settings) })
   } else if (fact.kind === 'TicketGranted') {
     const { standby } = fact
     cib2 = alter(cib2, { tickets: put(cib2.tickets, 'site', standby) })
@@ -344,7 +357,9 @@ export function setOption(cib: Cib, fact: Fact): Cib {
     cib2 = addMeta(cib2, name4, mapOf<string, Setting>([[option, value2]]))
   } else if (fact.kind === 'DefaultIf') {
     const { rule, option: option2, value: value3 } = fact
-    const defaults = List.of<Block>(Block$({ rule, values: mapOf<string, Value>([[option2, settingValue(value3)]]) }))
+    const defaults = List.of<NameValueSet>(
+      NameValueSet$({ rule, values: mapOf<string, Value>([[option2, settingValue(value3)]]) }),
+    )
     if (option2 === 'on-fail') {
       cib2 = alter(cib2, { operationDefaults: concat(cib2.operationDefaults, defaults) })
     } else {
@@ -367,22 +382,22 @@ export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
     () => {
       if (fact.kind === 'Prefers') {
         const { name: name2, node, score } = fact
-        return List.of<Constraint>(Places$({ kind: 'Places', _1: locationOf(cib, name2, onNode(node), score) }))
+        return List.of<Constraint>(RscLocation$({ kind: 'Places', _1: locationOf(cib, name2, onNode(node), score) }))
       }
       if (fact.kind === 'PrefersAs') {
         const { name: name3, role, node: node2, score: score2 } = fact
         return List.of<Constraint>(
-          Places$({ kind: 'Places', _1: alter(locationOf(cib, name3, onNode(node2), score2), { role }) }),
+          RscLocation$({ kind: 'Places', _1: alter(locationOf(cib, name3, onNode(node2), score2), { role }) }),
         )
       }
       if (fact.kind === 'PrefersIf') {
         const { name: name4, rule, score: score3 } = fact
-        return List.of<Constraint>(Places$({ kind: 'Places', _1: locationOf(cib, name4, rule, score3) }))
+        return List.of<Constraint>(RscLocation$({ kind: 'Places', _1: locationOf(cib, name4, rule, score3) }))
       }
       if (fact.kind === 'PrefersBy') {
         const { name: name5, attribute: key } = fact
         return List.of<Constraint>(
-          Places$({
+          RscLocation$({
             kind: 'Places',
             _1: alter(locationOf(
               cib,
@@ -396,7 +411,7 @@ export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
       if (fact.kind === 'Discovers') {
         const { name: name6, node: node3, discovery: mode } = fact
         return List.of<Constraint>(
-          Places$({ kind: 'Places', _1: alter(locationOf(cib, name6, onNode(node3), 0), { discovery: mode }) }),
+          RscLocation$({ kind: 'Places', _1: alter(locationOf(cib, name6, onNode(node3), 0), { discovery: mode }) }),
         )
       }
       if (fact.kind === 'With') {
@@ -417,12 +432,12 @@ export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
       if (fact.kind === 'WithAs') {
         const { dependent: dependent2, dependentRole, primary: primary2, primaryRole, score: score5, attribute } = fact
         return List.of<Constraint>(
-          Together$({
+          RscColocation$({
             kind: 'Together',
-            _1: Colocation$({
+            _1: ColocationConstraint$({
               name: 'colocation',
-              dependent: Party$({ resource: entryOf(cib, dependent2), role: dependentRole }),
-              primary: Party$({ resource: entryOf(cib, primary2), role: primaryRole }),
+              dependent: ColocationSide$({ resource: entryOf(cib, dependent2), role: dependentRole }),
+              primary: ColocationSide$({ resource: entryOf(cib, primary2), role: primaryRole }),
               score: score5,
               attribute,
               influence: null,
@@ -432,12 +447,12 @@ export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
       }
       if (fact.kind === 'Before') {
         const { first: one, next } = fact
-        return List.of<Constraint>(Ordered$({ kind: 'Ordered', _1: orderOf(cib, one, next) }))
+        return List.of<Constraint>(RscOrder$({ kind: 'Ordered', _1: orderOf(cib, one, next) }))
       }
       if (fact.kind === 'BeforeAs') {
         const { first: one2, firstTask: task, next: next2, nextTask, strength: kind, symmetrical: both } = fact
         return List.of<Constraint>(
-          Ordered$({
+          RscOrder$({
             kind: 'Ordered',
             _1: alter(orderOf(cib, one2, next2), { firstTask: task, nextTask, strength: kind, symmetrical: both }),
           }),
@@ -447,9 +462,9 @@ export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
         const { firsts, next: next3 } = fact
         return new List<Constraint>(
           firsts.items.map(
-            one3 => OrderedAmong$({
+            one3 => RscSetOrder$({
               kind: 'OrderedAmong',
-              _1: Among$({ order: orderOf(cib, one3, next3), firstSet: 'set', nextSet: null, neighbours: true }),
+              _1: SetOrder$({ order: orderOf(cib, one3, next3), firstSet: 'set', nextSet: null, neighbours: true }),
             })
           ),
         )
@@ -457,7 +472,10 @@ export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
       if (fact.kind === 'NeedsTicket') {
         const { name: name7, role: role2, loss } = fact
         return List.of<Constraint>(
-          Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'site', resource: entryOf(cib, name7), role: role2, loss }) }),
+          RscTicket$({
+            kind: 'Needs',
+            _1: Ticket$({ ticket: 'site', resource: entryOf(cib, name7), role: role2, loss }),
+          }),
         )
       }
       if (fact.kind === 'NeedsNoTicket') {

@@ -4,7 +4,7 @@ import { alter } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import type { EnumShape } from '../../../src/core/shape.ts'
 import { type List, type Rec, maker } from '../../../src/core/value.ts'
-import { type Change, ChangeShape, type Strength, StrengthShape } from '../../policy/cib.ts'
+import { type OrderKind, OrderKindShape, type ParameterChange, ParameterChangeShape } from '../../policy/cib.ts'
 import { type Rule, RuleShape, type Value } from '../../policy/values.ts'
 
 /**
@@ -102,7 +102,7 @@ export type Fact =
     readonly firstTask: string
     readonly next: string
     readonly nextTask: string
-    readonly strength: Strength
+    readonly strength: OrderKind
     readonly symmetrical: boolean
   }
   | Rec & { readonly kind: 'AnyBefore'; readonly firsts: List<string>; readonly next: string }
@@ -130,8 +130,13 @@ export type Fact =
   }
   | Rec & { readonly kind: 'Migrated'; readonly name: string; readonly task: string; readonly code: number }
   | Rec & { readonly kind: 'RecordedAs'; readonly name: string; readonly node: string; readonly instance: number }
-  | Rec & { readonly kind: 'Changed'; readonly name: string; readonly interval: number; readonly change: Change }
-  | Rec & { readonly kind: 'ChangedSinceStart'; readonly name: string; readonly change: Change }
+  | Rec & {
+    readonly kind: 'Changed'
+    readonly name: string
+    readonly interval: number
+    readonly change: ParameterChange
+  }
+  | Rec & { readonly kind: 'ChangedSinceStart'; readonly name: string; readonly change: ParameterChange }
   | Rec & { readonly kind: 'AgentChanged'; readonly name: string }
   | Rec & { readonly kind: 'FailCount'; readonly name: string; readonly node: string; readonly count: number }
   | Rec & { readonly kind: 'PromotionScore'; readonly name: string; readonly node: string; readonly score: number }
@@ -317,7 +322,7 @@ export const FactShape: EnumShape = {
         { name: 'firstTask', shape: { kind: 'text' } },
         { name: 'next', shape: { kind: 'text' } },
         { name: 'nextTask', shape: { kind: 'text' } },
-        { name: 'strength', shape: StrengthShape },
+        { name: 'strength', shape: OrderKindShape },
         { name: 'symmetrical', shape: { kind: 'bool' } },
       ],
     },
@@ -392,12 +397,12 @@ export const FactShape: EnumShape = {
       fields: [
         { name: 'name', shape: { kind: 'text' } },
         { name: 'interval', shape: { kind: 'int' } },
-        { name: 'change', shape: ChangeShape },
+        { name: 'change', shape: ParameterChangeShape },
       ],
     },
     {
       name: 'ChangedSinceStart',
-      fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'change', shape: ChangeShape }],
+      fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'change', shape: ParameterChangeShape }],
     },
     { name: 'AgentChanged', fields: [{ name: 'name', shape: { kind: 'text' } }] },
     {

@@ -40,7 +40,7 @@ import { reasonsOf } from '../../policy/assign/node-scores.ts'
 import { cibOf } from '../../policy/models/cibs.ts'
 import { type Fact, FactShape } from '../../policy/models/facts.ts'
 import { type Synapse, type Transition, schedule } from '../../policy/scheduler.ts'
-import { type Reason, ReasonShape, type Task, TaskShape, type Work_ } from '../../policy/state.ts'
+import { type SchedulerState, type ScoreReason, ScoreReasonShape, type Task, TaskShape } from '../../policy/state.ts'
 
 /**
  * The result of the scheduler as crm_simulate shows it: the transition graph, the scores and the reasons, with names for indices.
@@ -199,7 +199,7 @@ export function planOf(transition: Transition): SortedMap<PlannedAction, SortedS
   return plan
 }
 
-export function planned(work: Work_, a: number): PlannedAction {
+export function planned(work: SchedulerState, a: number): PlannedAction {
   const action = itemAt(work.actions, a, '53:16')
   const key = action.key
   const node: string = given(action.host, it => it !== null ? itemAt(work.hosts, it, '55:45').name : '')
@@ -228,7 +228,7 @@ export function planned(work: Work_, a: number): PlannedAction {
 }
 
 /** The resource of an action, or else its node. */
-export function ownerName(work: Work_, a: number): string {
+export function ownerName(work: SchedulerState, a: number): string {
   const r = itemAt(work.actions, a, '69:6').resource
   if (r !== null) return itemAt(work.resources, r, '69:47').name
   const h = itemAt(work.actions, a, '70:11').host
@@ -236,7 +236,7 @@ export function ownerName(work: Work_, a: number): string {
   return ''
 }
 
-export function planReason(work: Work_, name2: string, cause: Cause): PlanReason {
+export function planReason(work: SchedulerState, name2: string, cause: Cause): PlanReason {
   if (cause.kind === 'ByRequired') {
     const { action: a } = cause
     return Due$({
@@ -273,7 +273,7 @@ export function planReason(work: Work_, name2: string, cause: Cause): PlanReason
 /**
  * The scores with which each primitive was assigned: those of its allowed nodes, instance after instance, unless all are 0.
  */
-export function finalScores(work: Work_): SortedMap<string, List<number>> {
+export function finalScores(work: SchedulerState): SortedMap<string, List<number>> {
   let all: SortedMap<string, List<number>> = emptyMap<string, List<number>>()
   for (const [r, scores] of pairs(
     mapOf<number, List<number | null>>(
@@ -304,7 +304,7 @@ export interface PlannerState {
   readonly promotions: List<number>
   readonly reasons: SortedSet<PlanReason>
   /** The parts of the first resource's scores, as `muster policy --why` lists them. */
-  readonly parts: List<Reason>
+  readonly parts: List<ScoreReason>
   readonly armed: SortedSet<Named>
 }
 
@@ -320,7 +320,7 @@ function fresh(): PlannerState {
     scores: emptyMap<string, List<number>>(),
     promotions: List.of<number>(),
     reasons: emptySet<PlanReason>(),
-    parts: List.of<Reason>(),
+    parts: List.of<ScoreReason>(),
     armed: emptySet(),
   }
 }
@@ -407,7 +407,7 @@ const rules: Rules<PlannerConfig, PlannerState> = {
     },
     { name: 'promotions', shape: { kind: 'list', of: { kind: 'int' } }, durable: false },
     { name: 'reasons', shape: { kind: 'set', of: PlanReasonShape }, durable: false },
-    { name: 'parts', shape: { kind: 'list', of: ReasonShape }, durable: false },
+    { name: 'parts', shape: { kind: 'list', of: ScoreReasonShape }, durable: false },
   ],
   fresh,
   react,

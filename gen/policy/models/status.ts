@@ -20,12 +20,12 @@ import {
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type {
-  Failures,
+  FailCountEntry,
   History,
   NodeEntry,
+  NodeStateEntry,
+  OpHistoryEntry,
   Operation,
-  Outcome,
-  Peer,
   Promotion,
   ResourceEntry,
 } from '../../policy/cib.ts'
@@ -43,7 +43,7 @@ import {
   taskStart,
 } from '../../policy/ocf.ts'
 import { promoted, stopped } from '../../policy/state.ts'
-import type { Block, Rule, Value } from '../../policy/values.ts'
+import type { NameValueSet, Rule, Value } from '../../policy/values.ts'
 
 /** Builds the nodes of a CIB, with their attributes and operation history, from a list of facts. */
 
@@ -51,18 +51,18 @@ const file = 'spec/policy/models/status.mu'
 const { div, int, itemAt } = partialOps(file)
 
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const RemoteNode$ = maker<Fact>('kind', 'name')
 const Word$ = maker<Setting>('kind', '_1')
 const NodeEntry$ = maker<NodeEntry>('name', 'permanent', 'transient', 'failures', 'promotions', 'health', 'peer')
-const Peer$ = maker<Peer>('member', 'online', 'join', 'expected', 'histories')
-const Failures$ = maker<Failures>('name', 'number', 'count', 'last', 'task', 'interval', 'reason')
+const NodeStateEntry$ = maker<NodeStateEntry>('member', 'online', 'join', 'expected', 'histories')
+const FailCountEntry$ = maker<FailCountEntry>('name', 'number', 'count', 'last', 'task', 'interval', 'reason')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const NoNodeStatus$ = maker<Fact>('kind', 'node')
 const Leads$ = maker<Fact>('kind', 'name', 'node')
 const Monitored$ = maker<Fact>('kind', 'name', 'interval', 'role')
 const Unprobed$ = maker<Fact>('kind', 'name', 'node')
-const Outcome$ = maker<Outcome>(
+const OpHistoryEntry$ = maker<OpHistoryEntry>(
   'task',
   'interval',
   'status',
@@ -86,8 +86,8 @@ const History$ = maker<History>(
   'cleanedUp',
 )
 
-export function valueSet(name2: string, value: Setting): Block {
-  return Block$({
+export function valueSet(name2: string, value: Setting): NameValueSet {
+  return NameValueSet$({
     rule: Known$({ kind: 'Known', holds: true }),
     values: mapOf<string, Value>([[name2, settingValue(value)]]),
   })
@@ -116,17 +116,17 @@ export function nodeEntries(resources: List<ResourceEntry>, facts: List<Fact>): 
 export function nodeEntry(resources: List<ResourceEntry>, facts: List<Fact>, node: string, kind: string): NodeEntry {
   let entry: NodeEntry = NodeEntry$({
     name: node,
-    permanent: List.of<Block>(
+    permanent: List.of<NameValueSet>(
       valueSet('#uname', Word$({ kind: 'Word', _1: node })),
       valueSet('#kind', Word$({ kind: 'Word', _1: kind })),
     ),
-    transient: List.of<Block>(),
-    failures: List.of<Failures>(),
+    transient: List.of<NameValueSet>(),
+    failures: List.of<FailCountEntry>(),
     promotions: List.of<Promotion>(),
     health: List.of<Value>(),
     peer: null,
   })
-  let status: Peer = Peer$({
+  let status: NodeStateEntry = NodeStateEntry$({
     member: 1,
     online: 1,
     join: 'member',
@@ -155,7 +155,7 @@ export function nodeEntry(resources: List<ResourceEntry>, facts: List<Fact>, nod
           entry = alter(entry, {
             failures: append(
               entry.failures,
-              Failures$({ name: name3, number: null, count, last: 900, task: '', interval: 0, reason: '' }),
+              FailCountEntry$({ name: name3, number: null, count, last: 900, task: '', interval: 0, reason: '' }),
             ),
           })
           break matched
@@ -180,7 +180,13 @@ export function nodeEntry(resources: List<ResourceEntry>, facts: List<Fact>, nod
       if (fact.kind === 'NodeOff') {
         const { node: n6 } = fact
         if (n6 === node) {
-          status = Peer$({ member: 0, online: 0, join: 'down', expected: 'down', histories: List.of<History>() })
+          status = NodeStateEntry$({
+            member: 0,
+            online: 0,
+            join: 'down',
+            expected: 'down',
+            histories: List.of<History>(),
+          })
           break matched
         }
       }
@@ -208,7 +214,7 @@ export function historiesOn(
   node: string,
   kind: string,
 ): List<History> {
-  let all: SortedMap<string, List<Outcome>> = emptyMap<string, List<Outcome>>()
+  let all: SortedMap<string, List<OpHistoryEntry>> = emptyMap<string, List<OpHistoryEntry>>()
   for (const at2 of indices(facts).items) {
     const it = itemAt(facts, at2, '80:11')
     matched: {
@@ -237,7 +243,7 @@ export function historiesOn(
             all,
             name4,
             at2,
-            List.of<Outcome>(
+            List.of<OpHistoryEntry>(
               outcome(task, interval, code, leads ? exitPromoted : idle ? exitNotRunning : usualCode(task, interval)),
             ),
           )
@@ -251,7 +257,9 @@ export function historiesOn(
             all,
             name5,
             at2,
-            List.of<Outcome>(alter(outcome(task2, interval2, exitError, usualCode(task2, interval2)), { status })),
+            List.of<OpHistoryEntry>(
+              alter(outcome(task2, interval2, exitError, usualCode(task2, interval2)), { status }),
+            ),
           )
           break matched
         }
@@ -263,7 +271,7 @@ export function historiesOn(
             all,
             name6,
             at2,
-            List.of<Outcome>(
+            List.of<OpHistoryEntry>(
               alter(outcome(task3, 0, abs(code2), exitOk), { status: Math.min(0, code2), source: 'n1', target: 'n2' }),
             ),
           )
@@ -287,7 +295,7 @@ export function historiesOn(
         f3.kind === 'Unprobed' && same(f3, Unprobed$({ kind: 'Unprobed', name: r.name, node }))
     )
     if (size(r.members) === 0 && !has(all, r.name) && fits && probed && !bundled) {
-      all = record(all, r.name, -1, List.of<Outcome>(outcome(taskMonitor, 0, exitNotRunning, exitNotRunning)))
+      all = record(all, r.name, -1, List.of<OpHistoryEntry>(outcome(taskMonitor, 0, exitNotRunning, exitNotRunning)))
     }
   }
   return new List<History>(pairs(all).map(([name7, entries]) => historyOf(resources, facts, name7, node, entries)))
@@ -297,8 +305,8 @@ export function usualCode(task: string, interval: number): number {
   return task === taskMonitor && interval === 0 ? exitNotRunning : exitOk
 }
 
-export function outcome(task: string, interval: number, code: number, expected: number): Outcome {
-  return Outcome$({
+export function outcome(task: string, interval: number, code: number, expected: number): OpHistoryEntry {
+  return OpHistoryEntry$({
     task,
     interval: int(1000 * interval, '131:15'),
     status: statusDone,
@@ -314,8 +322,8 @@ export function outcome(task: string, interval: number, code: number, expected: 
 }
 
 /** A start, perhaps a promotion, and the first result of each recurring monitor for the resulting role. */
-export function activation(resources: List<ResourceEntry>, name2: string, leads: boolean): List<Outcome> {
-  let all: List<Outcome> = new List<Outcome>(
+export function activation(resources: List<ResourceEntry>, name2: string, leads: boolean): List<OpHistoryEntry> {
+  let all: List<OpHistoryEntry> = new List<OpHistoryEntry>(
     List.of<string>(taskStart, taskPromote).items.filter(task => leads || task === taskStart).map(
       task => outcome(task, 0, exitOk, exitOk)
     ),
@@ -327,7 +335,9 @@ export function activation(resources: List<ResourceEntry>, name2: string, leads:
     )
     all = concat(
       all,
-      new List<Outcome>(monitors.items.map(o2 => outcome(taskMonitor, div(o2.interval, 1000, '153:40'), code, code))),
+      new List<OpHistoryEntry>(
+        monitors.items.map(o2 => outcome(taskMonitor, div(o2.interval, 1000, '153:40'), code, code)),
+      ),
     )
   }
   return all
@@ -335,14 +345,14 @@ export function activation(resources: List<ResourceEntry>, name2: string, leads:
 
 /** Appends the operations of the fact with the index `at`, and gives them their call IDs and times. */
 export function record(
-  all: SortedMap<string, List<Outcome>>,
+  all: SortedMap<string, List<OpHistoryEntry>>,
   name2: string,
   at2: number,
-  entries: List<Outcome>,
-): SortedMap<string, List<Outcome>> {
-  let all2: SortedMap<string, List<Outcome>> = all
+  entries: List<OpHistoryEntry>,
+): SortedMap<string, List<OpHistoryEntry>> {
+  let all2: SortedMap<string, List<OpHistoryEntry>> = all
   for (const entry of entries.items) {
-    const earlier = get(all2, name2) ?? List.of<Outcome>()
+    const earlier = get(all2, name2) ?? List.of<OpHistoryEntry>()
     const numbered = entry.status === statusPending
       ? alter(entry, { call: -1, latest: false })
       : alter(entry, { call: size(earlier) + 1 })
@@ -356,7 +366,7 @@ export function historyOf(
   facts: List<Fact>,
   name2: string,
   node: string,
-  entries: List<Outcome>,
+  entries: List<OpHistoryEntry>,
 ): History {
   let history: History = History$({
     name: name2,
@@ -395,7 +405,7 @@ export function historyOf(
         const { name: r6, interval, change: change2 } = fact
         if (r6 === name2) {
           history = alter(history, {
-            outcomes: new List<Outcome>(
+            outcomes: new List<OpHistoryEntry>(
               history.outcomes.items.map(
                 o => o.interval === int(1000 * interval, '190:26') && o.code !== exitNotRunning
                   ? alter(o, { parameters: change2 })

@@ -4,10 +4,10 @@ import { alter, concat, emptyMap, first, given, last, merge } from '../../../src
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, maker } from '../../../src/core/value.ts'
-import type { Failures, Operation, Outcome } from '../../policy/cib.ts'
+import type { FailCountEntry, OpHistoryEntry, Operation } from '../../policy/cib.ts'
 import { taskDemote, taskMonitor, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { plus } from '../../policy/scores.ts'
-import { type Work_, promoted, started, stopped, unpromoted } from '../../policy/state.ts'
+import { type SchedulerState, promoted, started, stopped, unpromoted } from '../../policy/state.ts'
 import { type Value, durationValue, emptyContext, merged, textValue } from '../../policy/values.ts'
 
 /**
@@ -21,16 +21,17 @@ const file = 'spec/policy/unpack/failures.mu'
 const { div, int, itemAt, max, sum } = partialOps(file)
 
 /** A fail count, and the time of the last failure. */
-export type Count = Rec & { readonly count: number; readonly last: number }
+export type FailCountTotal = Rec & { readonly count: number; readonly last: number }
 
-export const CountShape: RecordShape = {
+export const FailCountTotalShape: RecordShape = {
   kind: 'record',
   name: 'Count',
+  source: 'FailCountTotal',
   tag: false,
   fields: [{ name: 'count', shape: { kind: 'int' } }, { name: 'last', shape: { kind: 'int' } }],
 }
 
-const Count$ = maker<Count>('count', 'last')
+const FailCountTotal$ = maker<FailCountTotal>('count', 'last')
 
 /**
  * Ranks on-fail values; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
@@ -50,7 +51,12 @@ export function severity(onFail: string): number {
 }
 
 /** The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults. */
-export function operationOptions(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
+export function operationOptions(
+  work: SchedulerState,
+  r: number,
+  task: string,
+  interval: number,
+): SortedMap<string, Value> {
   const resource = itemAt(work.resources, r, '29:18')
   const entry = itemAt(work.cib.resources, resource.entry, '30:15')
   const context = alter(emptyContext, {
@@ -70,7 +76,7 @@ export function operationOptions(work: Work_, r: number, task: string, interval:
 /**
  * The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
  */
-export function onFailOf(work: Work_, r: number, task: string, interval: number): string {
+export function onFailOf(work: SchedulerState, r: number, task: string, interval: number): string {
   const configured = textValue(operationOptions(work, r, task, interval), 'on-fail', '')
   const fencing = work.options.fencing
   const inherited: string = task === taskDemote
@@ -110,14 +116,14 @@ export function onFailOf(work: Work_, r: number, task: string, interval: number)
 }
 
 /** The default on-fail for a resource in a container or a remote connection, or "" for other resources. */
-export function defaultOnFail(work: Work_, r: number, task: string, interval: number): string {
+export function defaultOnFail(work: SchedulerState, r: number, task: string, interval: number): string {
   return itemAt(work.resources, r, '84:6').container !== null
     ? 'container'
     : !losesConnection(work, r, task, interval) ? '' : itemAt(work.resources, r, '86:11').managed ? 'reset' : 'stop'
 }
 
 /** Whether the failure of this operation means that the connection to a remote node is lost. */
-export function losesConnection(work: Work_, r: number, task: string, interval: number): boolean {
+export function losesConnection(work: SchedulerState, r: number, task: string, interval: number): boolean {
   const h = itemAt(work.resources, r, '90:91').connects
   if (h !== null) return itemAt(work.hosts, h, '91:14').reach === 'Remote' &&
     task !== taskStart &&
@@ -147,9 +153,9 @@ export function roleAfter(task: string, onFail: string): number {
 }
 
 /** The total fail count of a resource on a node. For an anonymous clone it covers all instances. */
-export function failCountOn(work: Work_, r: number, h: number): Count {
+export function failCountOn(work: SchedulerState, r: number, h: number): FailCountTotal {
   const resource = itemAt(work.resources, r, '118:18')
-  const matching = new List<Failures>(
+  const matching = new List<FailCountEntry>(
     itemAt(work.cib.nodes, h, '121:14').failures.items.filter(
       f => f.name === resource.name && (!resource.unique || f.number === resource.number)
     ),
@@ -158,14 +164,14 @@ export function failCountOn(work: Work_, r: number, h: number): Count {
   for (const f2 of matching.items) {
     count = plus(count, f2.count)
   }
-  return Count$({
+  return FailCountTotal$({
     count,
     last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '126:45'),
   })
 }
 
 /** The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it. */
-export function failureTimeoutOf(work: Work_, r: number): number {
+export function failureTimeoutOf(work: SchedulerState, r: number): number {
   const resource = itemAt(work.resources, r, '131:18')
   const ms: number = resource.pause > 0 ? resource.pause : durationValue(resource.meta, 'failure-timeout', 0)
   return div(int(ms + 500, '135:11'), 1000, '135:10')
@@ -175,7 +181,7 @@ export function failureTimeoutOf(work: Work_, r: number): number {
  * Whether a resource has reached its migration-threshold on a node. Except in bundles, the failures of the resources whose container
  * it is (`contents`) count too.
  */
-export function reachedThreshold(work: Work_, r: number, h: number): boolean {
+export function reachedThreshold(work: SchedulerState, r: number, h: number): boolean {
   const resource = itemAt(work.resources, r, '141:18')
   if (resource.threshold === 0 || resource.ignoresFailures) {
     return false
@@ -186,17 +192,17 @@ export function reachedThreshold(work: Work_, r: number, h: number): boolean {
 }
 
 /** The fail count after applying failure-timeout. A failure with on-fail=block never expires. */
-export function unexpiredFailCount(work: Work_, r: number, h: number, timeout: number): Count {
+export function unexpiredFailCount(work: SchedulerState, r: number, h: number, timeout: number): FailCountTotal {
   const all = failCountOn(work, r, h)
   const expired = timeout > 0 &&
     all.last > 0 &&
     work.cib.now > int(all.last + timeout, '152:53') &&
     !hasBlockingFailure(work, r, h)
-  return expired ? Count$({ count: 0, last: 0 }) : all
+  return expired ? FailCountTotal$({ count: 0, last: 0 }) : all
 }
 
 /** Whether an operation with on-fail=block has failed on the node. */
-export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
+export function hasBlockingFailure(work: SchedulerState, r: number, h: number): boolean {
   const blocking = new List<Operation>(
     itemAt(work.resources, r, '158:30').operations.items.filter(o => textValue(o.values, 'on-fail', '') === 'block'),
   )
@@ -208,17 +214,21 @@ export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
 }
 
 /** The operation history of a resource on a node, oldest first. */
-export function historyOn(work: Work_, r: number, h: number): List<Outcome> {
+export function historyOn(work: SchedulerState, r: number, h: number): List<OpHistoryEntry> {
   const resource = itemAt(work.resources, r, '166:18')
   const p = itemAt(work.cib.nodes, h, '167:16').peer
-  if (p === null) return List.of<Outcome>()
+  if (p === null) return List.of<OpHistoryEntry>()
   const entries = first(
-    new List<List<Outcome>>(
+    new List<List<OpHistoryEntry>>(
       p.histories.items.filter(
         history => history.name === resource.name && (!resource.unique || history.number === resource.number)
       ).map(history => history.outcomes),
     ),
   )
   if (entries !== null) return entries
-  return List.of<Outcome>()
+  return List.of<OpHistoryEntry>()
 }
+
+// The serialised names, for programs that import them.
+export type Count = FailCountTotal
+export const CountShape = FailCountTotalShape

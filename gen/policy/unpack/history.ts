@@ -24,7 +24,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker, setOf } from '../../../src/core/value.ts'
 import { ensureAction, monitorKey, taskKey } from '../../policy/actions/actions.ts'
 import { addScore } from '../../policy/assign/node-scores.ts'
-import { type Cib, type History, type Outcome, type ResourceEntry, formerOperations } from '../../policy/cib.ts'
+import { type Cib, type History, type OpHistoryEntry, type ResourceEntry, formerOperations } from '../../policy/cib.ts'
 import {
   exitNotRunning,
   showsHealthy,
@@ -40,8 +40,8 @@ import {
 import { infinity } from '../../policy/scores.ts'
 import {
   type Resource,
-  WorkShape,
-  type Work_,
+  type SchedulerState,
+  SchedulerStateShape,
   activeNodeOf,
   allNamed,
   noIndices,
@@ -52,7 +52,7 @@ import {
   unknown_,
 } from '../../policy/state.ts'
 import { markActive } from '../../policy/unpack/migrations.ts'
-import { type Reading_, isProbe, unpackEntry } from '../../policy/unpack/operations.ts'
+import { type HistoryReplay, isProbe, unpackEntry } from '../../policy/unpack/operations.ts'
 import { applyOnFail, recoverFromOfflineNode } from '../../policy/unpack/recovery.ts'
 import {
   containerOf,
@@ -63,7 +63,7 @@ import {
   updateFromConnection,
 } from '../../policy/unpack/remotes.ts'
 import { unpackResource } from '../../policy/unpack/resources.ts'
-import { type Block, scoreValue } from '../../policy/values.ts'
+import { type NameValueSet, scoreValue } from '../../policy/values.ts'
 
 /**
  * Unpacks the operation history in the CIB's status section, to find each resource's current role, active nodes and failures.
@@ -74,16 +74,20 @@ import { type Block, scoreValue } from '../../policy/values.ts'
 const file = 'spec/policy/unpack/history.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
+export type ResourceLookup = Rec & { readonly work: SchedulerState; readonly resource: number | null }
 
-export const FoundShape: RecordShape = {
+export const ResourceLookupShape: RecordShape = {
   kind: 'record',
   name: 'Found',
+  source: 'ResourceLookup',
   tag: false,
-  fields: [{ name: 'work', shape: WorkShape }, { name: 'resource', shape: { kind: 'option', of: { kind: 'int' } } }],
+  fields: [
+    { name: 'work', shape: SchedulerStateShape },
+    { name: 'resource', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
 }
 
-const Found$ = maker<Found>('work', 'resource')
+const ResourceLookup$ = maker<ResourceLookup>('work', 'resource')
 const ResourceEntry$ = maker<ResourceEntry>(
   'name',
   'sort',
@@ -95,14 +99,14 @@ const ResourceEntry$ = maker<ResourceEntry>(
   'meta',
   'operations',
 )
-const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
+const HistoryReplay$ = maker<HistoryReplay>('work', 'r', 'h', 'remedy', 'failure')
 
 /**
  * Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
  * locks are disabled.
  */
-export function unpackHistory(work: Work_): Work_ {
-  let work2: Work_ = work
+export function unpackHistory(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   let unread: List<number> = new List<number>(
     sortBy(indices(work2.cib.nodes).items, h => [scoreValue(itemAt(work2.hosts, h, '25:66').attributes, '#state', 0)]),
   )
@@ -138,13 +142,13 @@ export function unpackHistory(work: Work_): Work_ {
 }
 
 /** Schedules a stop of a container on its current node. */
-export function stopContainer(work: Work_, container: number): Work_ {
+export function stopContainer(work: SchedulerState, container: number): SchedulerState {
   const h = activeNodeOf(work, container)
   if (h !== null) return ensureAction(work, container, taskKey('Stop'), h, false).work
   return work
 }
 
-export function unpackNodeHistory(given2: Work_, h: number): Work_ {
+export function unpackNodeHistory(given2: SchedulerState, h: number): SchedulerState {
   const p = itemAt(given2.cib.nodes, h, '58:77').peer
   if (p === null) return given2
   return unpackResourceHistories(
@@ -159,8 +163,8 @@ export function unpackNodeHistory(given2: Work_, h: number): Work_ {
 /**
  * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `markProbedStopped`).
  */
-export function unpackResourceHistories(work: Work_, h: number, histories: List<History>): Work_ {
-  let work2: Work_ = work
+export function unpackResourceHistories(work: SchedulerState, h: number, histories: List<History>): SchedulerState {
+  let work2: SchedulerState = work
   let absent: List<number> = List.of<number>()
   const failing = setOf<string>(itemAt(work2.cib.nodes, h, '71:35').failures.items.map(f => f.name))
   for (const history of histories.items) {
@@ -182,7 +186,7 @@ export function unpackResourceHistories(work: Work_, h: number, histories: List<
 }
 
 /** Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster. */
-export function isNegativeProbe(entries: List<Outcome>): boolean {
+export function isNegativeProbe(entries: List<OpHistoryEntry>): boolean {
   return size(entries) === 1 &&
     entries.items.every(o => isProbe(o) && o.status === statusDone && o.code === exitNotRunning && !o.latest)
 }
@@ -199,7 +203,7 @@ export function allowsFastPath(resource: Resource, history: History): boolean {
 }
 
 /** Marks the resources of the fast path as probed, in one pass. */
-export function markProbedStopped(given2: Work_): Work_ {
+export function markProbedStopped(given2: SchedulerState): SchedulerState {
   const nodes = setOf<number>(
     indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '104:55').absent) !== 0),
   )
@@ -221,7 +225,7 @@ export function markProbedStopped(given2: Work_): Work_ {
 }
 
 /** Reads one resource's history on a node, and creates an orphan if no resource matches it. */
-export function unpackResourceHistory(given2: Work_, h: number, history: History): Work_ {
+export function unpackResourceHistory(given2: SchedulerState, h: number, history: History): SchedulerState {
   const found = findResource(given2, h, history)
   const known = given(found.resource, it => it !== null ? found : createOrphan(found.work, history))
   const r = known.resource
@@ -230,7 +234,7 @@ export function unpackResourceHistory(given2: Work_, h: number, history: History
 }
 
 /** The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number. */
-export function findResource(work: Work_, h: number, history: History): Found {
+export function findResource(work: SchedulerState, h: number, history: History): ResourceLookup {
   const named = new List<number>(
     allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '133:62').members) === 0),
   )
@@ -240,7 +244,7 @@ export function findResource(work: Work_, h: number, history: History): Found {
       itemAt(work.resources, anonymous, '138:15').bundle,
       it =>
         it !== null
-          ? Found$({
+          ? ResourceLookup$({
               work,
               resource: first(
                 new List<number>(
@@ -254,7 +258,7 @@ export function findResource(work: Work_, h: number, history: History): Found {
     ),
     history,
   )
-  return Found$({
+  return ResourceLookup$({
     work,
     resource: first(
       new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '149:74').number === history.number)),
@@ -263,8 +267,8 @@ export function findResource(work: Work_, h: number, history: History): Found {
 }
 
 /** Records the instance number that history uses, if it differs from the instance's own. */
-export function recordHistoryNumber(given2: Found, history: History): Found {
-  let work: Work_ = given2.work
+export function recordHistoryNumber(given2: ResourceLookup, history: History): ResourceLookup {
+  let work: SchedulerState = given2.work
   const r = given2.resource
   matched: {
     if (r !== null) {
@@ -292,7 +296,7 @@ export function recordHistoryNumber(given2: Found, history: History): Found {
       break matched
     }
   }
-  return Found$({ work, resource: given2.resource })
+  return ResourceLookup$({ work, resource: given2.resource })
 }
 
 /**
@@ -300,7 +304,7 @@ export function recordHistoryNumber(given2: Found, history: History): Found {
  * from the first inactive instance, or else from a new orphan instance. An orphan is also used for a second copy on one node, and
  * may be used on an offline or unclean node if the resource needs no fencing, so that the configured instance can start elsewhere.
  */
-export function findAnonymousInstance(given2: Work_, clone: number, h: number, name2: string): Found {
+export function findAnonymousInstance(given2: SchedulerState, clone: number, h: number, name2: string): ResourceLookup {
   let inactive: number | null = null as number | null
   let here: number | null = null as number | null
   let isSecondCopy: boolean = false as boolean
@@ -339,7 +343,7 @@ export function findAnonymousInstance(given2: Work_, clone: number, h: number, n
           size(given2.hosts)
     : true
   if (!needsOrphan) {
-    return Found$({ work: given2, resource: chosen })
+    return ResourceLookup$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
     itemAt(given2.cib.resources, itemAt(given2.resources, clone, '195:35').entry, '195:15').members,
@@ -348,7 +352,7 @@ export function findAnonymousInstance(given2: Work_, clone: number, h: number, n
   )
   const made = size(given2.resources)
   const work = unpackResource(given2, entry, clone, size(itemAt(given2.resources, clone, '197:66').members), true)
-  return Found$({ work, resource: memberNamed(work, made, name2) })
+  return ResourceLookup$({ work, resource: memberNamed(work, made, name2) })
 }
 
 /**
@@ -360,7 +364,7 @@ export function canSkipInstance(instance: Resource, h: number, found: boolean): 
     (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '205:81') !== h)
 }
 
-export function memberNamed(work: Work_, r: number, name2: string): number {
+export function memberNamed(work: SchedulerState, r: number, name2: string): number {
   return size(itemAt(work.resources, r, '208:6').members) === 0
     ? r
     : first(
@@ -374,7 +378,7 @@ export function memberNamed(work: Work_, r: number, name2: string): number {
 }
 
 /** The nodes on which a resource is active or has a pending operation. */
-export function activeOrPendingNodes(work: Work_, r: number): List<number> {
+export function activeOrPendingNodes(work: SchedulerState, r: number): List<number> {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '213:18')
@@ -403,11 +407,11 @@ export function activeOrPendingNodes(work: Work_, r: number): List<number> {
  * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
  * stop-orphan-resources is false.
  */
-export function createOrphan(given2: Work_, history: History): Found {
+export function createOrphan(given2: SchedulerState, history: History): ResourceLookup {
   if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '228:49').members) !== 0)) {
-    return Found$({ work: given2, resource: null })
+    return ResourceLookup$({ work: given2, resource: null })
   }
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   if (!has(work.entries, history.name)) {
     const key = history.name
     work = alter(work, { entries: put(work.entries, key, size(work.cib.resources)) })
@@ -431,7 +435,7 @@ export function createOrphan(given2: Work_, history: History): Found {
       resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '241:5'), { managed: false }), '241:5'),
     })
   }
-  return Found$({ work, resource: r2 })
+  return ResourceLookup$({ work, resource: r2 })
 }
 
 export function orphanEntry(cib: Cib, history: History): ResourceEntry {
@@ -443,7 +447,7 @@ export function orphanEntry(cib: Cib, history: History): ResourceEntry {
     class: history.class,
     provider: history.provider,
     type: history.type,
-    meta: List.of<Block>(),
+    meta: List.of<NameValueSet>(),
     operations: formerOperations(cib, history.name),
   })
 }
@@ -451,13 +455,13 @@ export function orphanEntry(cib: Cib, history: History): ResourceEntry {
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
  */
-export function replayHistory(work: Work_, r: number, h: number, history: History): Work_ {
-  let work2: Work_ = work
+export function replayHistory(work: SchedulerState, r: number, h: number, history: History): SchedulerState {
+  let work2: SchedulerState = work
   const before2 = itemAt(work2.resources, r, '261:16').role
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '262:3'), { role: unknown_ }), '262:3'),
   })
-  let replay: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
+  let replay: HistoryReplay = HistoryReplay$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
     replay = unpackEntry(replay, o)
   }
@@ -484,8 +488,13 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
 }
 
 /** Creates optional actions for the recurring monitors that have been running since the last start. */
-export function recordActiveMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
-  let work2: Work_ = work
+export function recordActiveMonitors(
+  work: SchedulerState,
+  r: number,
+  h: number,
+  entries: List<OpHistoryEntry>,
+): SchedulerState {
+  let work2: SchedulerState = work
   if (!itemAt(work2.hosts, h, '277:10').online) {
     return work2
   }
@@ -504,7 +513,7 @@ export function recordActiveMonitors(work: Work_, r: number, h: number, entries:
 }
 
 /** Whether a recurring operation is recorded as cancelled (execution status 1), without a later result. */
-export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
+export function isCancelled(entries: List<OpHistoryEntry>, o: OpHistoryEntry): boolean {
   return o.interval > 0 &&
     last(
       new List<number>(entries.items.filter(e => e.task === o.task && e.interval === o.interval).map(e => e.status)),
@@ -516,7 +525,7 @@ export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
  * monitor implies one.
  */
-export function lastStartIndex(entries: List<Outcome>): number {
+export function lastStartIndex(entries: List<OpHistoryEntry>): number {
   let stop: number = -1
   let start: number = -1
   let monitor: number = -1
@@ -543,8 +552,8 @@ export function lastStartIndex(entries: List<Outcome>): number {
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
  * On an unclean node, fencing replaces that recovery.
  */
-export function applyResourceState(work: Work_, r: number, h: number, onFail: string): Work_ {
-  let work2: Work_ = work
+export function applyResourceState(work: SchedulerState, r: number, h: number, onFail: string): SchedulerState {
+  let work2: SchedulerState = work
   const node = itemAt(work2.hosts, h, '321:14')
   const isActive = itemAt(work2.resources, r, '322:18').role > stopped
   if (itemAt(work2.resources, r, '323:6').role !== unknown_) {
@@ -624,8 +633,8 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
  * count for the node of its container.
  */
-export function addNodePriority(work: Work_, r: number, h: number): Work_ {
-  let work2: Work_ = work
+export function addNodePriority(work: SchedulerState, r: number, h: number): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, r, '359:18')
   if (resource.priority === 0) {
     return work2
@@ -653,8 +662,8 @@ export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   return work2
 }
 
-export function setRole(work: Work_, r: number, role: number): Work_ {
-  let work2: Work_ = work
+export function setRole(work: SchedulerState, r: number, role: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '370:61'), { role }), '370:61'),
   })
@@ -662,10 +671,10 @@ export function setRole(work: Work_, r: number, role: number): Work_ {
 }
 
 /** Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too. */
-export function markProbed(work: Work_, r: number, h: number): Work_ {
+export function markProbed(work: SchedulerState, r: number, h: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
@@ -685,3 +694,7 @@ export function markProbed(work: Work_, r: number, h: number): Work_ {
     '373:1',
   )
 }
+
+// The serialised names, for programs that import them.
+export type Found = ResourceLookup
+export const FoundShape = ResourceLookupShape

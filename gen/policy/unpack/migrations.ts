@@ -4,7 +4,7 @@ import { alter, append, first, get, given, includes, indices, size } from '../..
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, same } from '../../../src/core/value.ts'
 import { addScore, banEverywhere } from '../../policy/assign/node-scores.ts'
-import type { Outcome } from '../../policy/cib.ts'
+import type { OpHistoryEntry } from '../../policy/cib.ts'
 import {
   exitNotRunning,
   exitOk,
@@ -17,7 +17,7 @@ import {
   taskStop,
 } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Migration, type Resource, type Work_, started, stopped } from '../../policy/state.ts'
+import { type Migration, type Resource, type SchedulerState, started, stopped } from '../../policy/state.ts'
 import { historyOn } from '../../policy/unpack/failures.ts'
 import { textValue } from '../../policy/values.ts'
 
@@ -31,14 +31,14 @@ const { itemAt, nested, replaceAt, round } = partialOps(file)
 
 const Migration$ = maker<Migration>('source', 'target')
 
-export function nodeNamed(work: Work_, name2: string | null): number | null {
+export function nodeNamed(work: SchedulerState, name2: string | null): number | null {
   return first(new List<number>(indices(work.hosts).items.filter(h => itemAt(work.hosts, h, '14:52').name === name2)))
 }
 
 /**
  * Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending one (call ID -1) is the newest.
  */
-export function isNewer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
+export function isNewer(a: OpHistoryEntry, b: OpHistoryEntry, sameNode: boolean): boolean {
   if (a.call < 0 && b.call < 0) {
     return false
   }
@@ -52,7 +52,7 @@ export function isNewer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
 }
 
 /** Whether node `h` has a start, stop or migration that is newer than the operation `than` of node `from`. */
-export function movedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
+export function movedAfter(work: SchedulerState, r: number, h: number, than: OpHistoryEntry, from2: number): boolean {
   return historyOn(work, r, h).items.some(
     o => !same(o, than) &&
       (o.task === taskStart || o.task === taskStop || o.task === taskMigrateTo || o.task === taskMigrateFrom) &&
@@ -61,7 +61,7 @@ export function movedAfter(work: Work_, r: number, h: number, than: Outcome, fro
 }
 
 /** Whether a monitor on `h` found the resource stopped after the operation `than` of node `from`. */
-export function stoppedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
+export function stoppedAfter(work: SchedulerState, r: number, h: number, than: OpHistoryEntry, from2: number): boolean {
   return historyOn(work, r, h).items.some(
     o => o.task === taskMonitor && o.code === exitNotRunning && o.status === statusDone && isNewer(o, than, h === from2)
   )
@@ -72,15 +72,17 @@ export function stoppedAfter(work: Work_, r: number, h: number, than: Outcome, f
  * dangling: the source must still be stopped. If it is pending or absent, the migration is partial. If it failed, the resource
  * may be active on both nodes.
  */
-export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): Work_ {
-  let work2: Work_ = work
+export function unpackMigration(work: SchedulerState, r: number, h: number, o: OpHistoryEntry): SchedulerState {
+  let work2: SchedulerState = work
   const target = nodeNamed(work2, o.target)
   if (target === null) {
     return work2
   }
   const t = target ?? 0
   const arrival = first(
-    new List<Outcome>(historyOn(work2, r, t).items.filter(a => a.task === taskMigrateFrom && a.source === o.source)),
+    new List<OpHistoryEntry>(
+      historyOn(work2, r, t).items.filter(a => a.task === taskMigrateFrom && a.source === o.source),
+    ),
   )
   const newerOnSource = movedAfter(work2, r, h, o, h)
   if (arrival !== null && newerOnSource) {
@@ -157,8 +159,8 @@ export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): 
 }
 
 /** Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start. */
-export function markMigrationFailed(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function markMigrationFailed(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '78:3'), { failed: true }), '78:3'),
   })
@@ -175,8 +177,8 @@ export function markMigrationFailed(work: Work_, r: number): Work_ {
  * Interprets a failed migrate_to or migrate_from on `h`. The resource counts as active on the other node too, if that is online
  * and has history for it, none of it newer.
  */
-export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outcome): Work_ {
-  let work2: Work_ = work
+export function unpackFailedMigration(work: SchedulerState, r: number, h: number, o: OpHistoryEntry): SchedulerState {
+  let work2: SchedulerState = work
   const onSource = o.task === taskMigrateTo
   const found = nodeNamed(work2, onSource ? o.target : o.source)
   if (found === null) {
@@ -188,7 +190,7 @@ export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outc
   })
   const history = historyOn(work2, r, other)
   const matching = first(
-    new List<Outcome>(
+    new List<OpHistoryEntry>(
       history.items.filter(
         a => a.task === (onSource ? taskMigrateFrom : taskMigrateTo) &&
           a.source === o.source &&
@@ -222,10 +224,10 @@ export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outc
 /**
  * Records that a resource and its ancestors are active on a node. A primitive on a node in maintenance becomes unmanaged.
  */
-export function markActive(work: Work_, r: number, h: number): Work_ {
+export function markActive(work: SchedulerState, r: number, h: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       if (includes(itemAt(work2.resources, r, '116:11').active, h)) {
         return work2
       }
@@ -289,7 +291,7 @@ export function markActive(work: Work_, r: number, h: number): Work_ {
 }
 
 /** Whether a resource is active on several nodes. Unless it requires fencing, only clean online nodes count. */
-export function isMultiplyActive(work: Work_, resource: Resource): boolean {
+export function isMultiplyActive(work: SchedulerState, resource: Resource): boolean {
   const counted = new List<number>(
     resource.active.items.filter(
       h => resource.needs === 'Fencing' ||
@@ -302,8 +304,8 @@ export function isMultiplyActive(work: Work_, resource: Resource): boolean {
 /**
  * Applies multiple-active=stop_only or block. actions/primitives.mu handles the values that restart the resource.
  */
-export function applyMultipleActive(work: Work_, r: number): Work_ {
-  let work2: Work_ = work
+export function applyMultipleActive(work: SchedulerState, r: number): SchedulerState {
+  let work2: SchedulerState = work
   const policy = get(itemAt(work2.resources, r, '154:20').meta, 'multiple-active')
   matched: {
     if (policy !== null) {

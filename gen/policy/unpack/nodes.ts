@@ -4,8 +4,8 @@ import { alter, emptySet, has, merge } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, compare, maker, mapOf } from '../../../src/core/value.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
-import type { Cib, NodeEntry, Peer, ResourceEntry } from '../../policy/cib.ts'
-import type { Host, Options, Reach } from '../../policy/state.ts'
+import type { Cib, NodeEntry, NodeStateEntry, ResourceEntry } from '../../policy/cib.ts'
+import type { NodeKind, Options, SchedulerNode } from '../../policy/state.ts'
 import {
   type Value,
   boolValue,
@@ -26,7 +26,7 @@ const file = 'spec/policy/unpack/nodes.mu'
 const { int, itemAt } = partialOps(file)
 
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
-const Host$ = maker<Host>(
+const SchedulerNode$ = maker<SchedulerNode>(
   'name',
   'reach',
   'connection',
@@ -59,8 +59,8 @@ const JoinTimedOut$ = maker<Cause>('kind')
 const Departed$ = maker<Cause>('kind')
 const UnknownState$ = maker<Cause>('kind')
 
-export function unpackNodes(cib: Cib, options: Options): List<Host> {
-  return new List<Host>(cib.nodes.items.map(n => unpackNode(cib, options, n)))
+export function unpackNodes(cib: Cib, options: Options): List<SchedulerNode> {
+  return new List<SchedulerNode>(cib.nodes.items.map(n => unpackNode(cib, options, n)))
 }
 
 /**
@@ -82,10 +82,10 @@ export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
   return isSatellite(node) ? merge(all, mapOf<string, Value>([['#kind', remote]])) : all
 }
 
-export function unpackNode(cib: Cib, options: Options, n: NodeEntry): Host {
+export function unpackNode(cib: Cib, options: Options, n: NodeEntry): SchedulerNode {
   const attributes = attributesOf(n)
-  const kind: Reach = (isSatellite(n) ? 'Member' : nodeKindOf(textValue(attributes, '#kind', 'cluster'))) as Reach
-  const fresh = Host$({
+  const kind: NodeKind = (isSatellite(n) ? 'Member' : nodeKindOf(textValue(attributes, '#kind', 'cluster'))) as NodeKind
+  const fresh = SchedulerNode$({
     name: n.name,
     reach: kind,
     connection: null,
@@ -126,7 +126,7 @@ export function inBundle(cib: Cib, e: ResourceEntry): boolean {
   return false
 }
 
-export function nodeKindOf(kind: string): Reach {
+export function nodeKindOf(kind: string): NodeKind {
   return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
 }
 
@@ -135,7 +135,7 @@ export function nodeKindOf(kind: string): Reach {
  * and the controller group: 0 if it is not in it, and -1 if it never was. With no-quorum-policy=fence, the online nodes of an
  * inquorate partition are unclean.
  */
-export function unpackNodeState(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
+export function unpackNodeState(cib: Cib, options: Options, fresh: SchedulerNode, p: NodeStateEntry): SchedulerNode {
   const node = alter(fresh, {
     unclean: false,
     shutdown: textValue(fresh.attributes, 'shutdown', '0') !== '0',
@@ -149,7 +149,7 @@ export function unpackNodeState(cib: Cib, options: Options, fresh: Host, p: Peer
 }
 
 /** The state of a node when fencing is disabled. */
-export function stateWithoutFencing(node: Host, p: Peer): Host {
+export function stateWithoutFencing(node: SchedulerNode, p: NodeStateEntry): SchedulerNode {
   if (p.member <= 0) {
     return node
   }
@@ -163,7 +163,7 @@ export function stateWithoutFencing(node: Host, p: Peer): Host {
  * The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
  * joining is pending.
  */
-export function stateWithFencing(cib: Cib, options: Options, node: Host, p: Peer): Host {
+export function stateWithFencing(cib: Cib, options: Options, node: SchedulerNode, p: NodeStateEntry): SchedulerNode {
   if (node.shutdown) {
     return alter(node, { online: p.online > 0 })
   }
@@ -210,6 +210,6 @@ export function stateWithFencing(cib: Cib, options: Options, node: Host, p: Peer
 }
 
 /** Marks a node as unclean, keeping the first cause. */
-export function asUnclean(node: Host, cause: Cause): Host {
+export function asUnclean(node: SchedulerNode, cause: Cause): SchedulerNode {
   return alter(node, { unclean: true, cause: node.cause ?? cause })
 }

@@ -6,7 +6,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, maker } from '../../../src/core/value.ts'
 import { ensureAction, taskKey } from '../../policy/actions/actions.ts'
 import { addScore, banEverywhere } from '../../policy/assign/node-scores.ts'
-import { type Outcome, OutcomeShape } from '../../policy/cib.ts'
+import { type OpHistoryEntry, OpHistoryEntryShape } from '../../policy/cib.ts'
 import {
   effectiveExitCode,
   exitFailedPromoted,
@@ -40,7 +40,16 @@ import {
   taskStop,
 } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
-import { WorkShape, type Work_, promoted, started, stopped, topOf, unknown_, unpromoted } from '../../policy/state.ts'
+import {
+  type SchedulerState,
+  SchedulerStateShape,
+  promoted,
+  started,
+  stopped,
+  topOf,
+  unknown_,
+  unpromoted,
+} from '../../policy/state.ts'
 import {
   failCountOn,
   failureTimeoutOf,
@@ -64,55 +73,62 @@ const { int, itemAt, nested, replaceAt } = partialOps(file)
  * The state while the history of resource `r` on node `h` is replayed. `onFail` is the most severe outstanding on-fail (see
  * unpack/failures.mu), and `failure` is the last failed operation.
  */
-export type Reading_ = Rec & {
-  readonly work: Work_
+export type HistoryReplay = Rec & {
+  readonly work: SchedulerState
   readonly r: number
   readonly h: number
-  readonly remedy: string
-  readonly failure: Outcome | null
+  /** onFail */ readonly remedy: string
+  readonly failure: OpHistoryEntry | null
 }
 
 /** `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared. */
-export type Age = Rec & { readonly over: boolean; readonly clears: boolean }
+export type Expiry = Rec & { /** expired */ readonly over: boolean; readonly clears: boolean }
 
 /** An entry's status and exit code after remapping. */
-export type Meaning = Rec & { readonly reading: Reading_; readonly status: number; readonly code: number }
+export type RemappedResult = Rec & {
+  /** replay */ readonly reading: HistoryReplay
+  readonly status: number
+  readonly code: number
+}
 
-export const ReadingShape: RecordShape = {
+export const HistoryReplayShape: RecordShape = {
   kind: 'record',
   name: 'Reading',
+  source: 'HistoryReplay',
   tag: false,
   fields: [
-    { name: 'work', shape: WorkShape },
+    { name: 'work', shape: SchedulerStateShape },
     { name: 'r', shape: { kind: 'int' } },
     { name: 'h', shape: { kind: 'int' } },
-    { name: 'remedy', shape: { kind: 'text' } },
-    { name: 'failure', shape: { kind: 'option', of: OutcomeShape } },
+    { name: 'remedy', source: 'onFail', shape: { kind: 'text' } },
+    { name: 'failure', shape: { kind: 'option', of: OpHistoryEntryShape } },
   ],
 }
 
-export const AgeShape: RecordShape = {
+export const ExpiryShape: RecordShape = {
   kind: 'record',
   name: 'Age',
+  source: 'Expiry',
   tag: false,
-  fields: [{ name: 'over', shape: { kind: 'bool' } }, { name: 'clears', shape: { kind: 'bool' } }],
+  fields: [{ name: 'over', source: 'expired', shape: { kind: 'bool' } }, { name: 'clears', shape: { kind: 'bool' } }],
 }
 
-export const MeaningShape: RecordShape = {
+export const RemappedResultShape: RecordShape = {
   kind: 'record',
   name: 'Meaning',
+  source: 'RemappedResult',
   tag: false,
   fields: [
-    { name: 'reading', shape: ReadingShape },
+    { name: 'reading', source: 'replay', shape: HistoryReplayShape },
     { name: 'status', shape: { kind: 'int' } },
     { name: 'code', shape: { kind: 'int' } },
   ],
 }
 
-const Age$ = maker<Age>('over', 'clears')
-const Meaning$ = maker<Meaning>('reading', 'status', 'code')
+const Expiry$ = maker<Expiry>('over', 'clears')
+const RemappedResult$ = maker<RemappedResult>('reading', 'status', 'code')
 
-export function isProbe(o: Outcome): boolean {
+export function isProbe(o: OpHistoryEntry): boolean {
   return o.task === taskMonitor && o.interval === 0
 }
 
@@ -120,14 +136,14 @@ export function isProbe(o: Outcome): boolean {
  * Whether an entry is a masked probe failure: the agent is not installed or a parameter is invalid, so the resource counts as
  * stopped. Failures in bundles are never masked.
  */
-export function isMaskedProbeFailure(given2: Reading_, o: Outcome): boolean {
+export function isMaskedProbeFailure(given2: HistoryReplay, o: OpHistoryEntry): boolean {
   return itemAt(given2.work.resources, given2.r, '33:3').bundle === null &&
     isProbe(o) &&
     (o.code === exitNotInstalled || o.code === exitInvalidParameter || o.status === statusNotInstalled)
 }
 
 /** Applies one history entry. Cancelled operations are skipped, and so are most expired failures. */
-export function unpackEntry(given2: Reading_, o: Outcome): Reading_ {
+export function unpackEntry(given2: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
   if (o.status < statusPending || o.status === statusCancelled || !affectsState(o.task)) {
     return given2
   }
@@ -174,9 +190,9 @@ export function isSuccess(code: number): boolean {
  * Applies failure-timeout to an entry. It expires only once the fail count has expired. With fencing and a reconnect_interval, a
  * connection's recurring monitor does not expire until its node has been fenced.
  */
-export function expiryOf(given2: Reading_, o: Outcome): Age {
+export function expiryOf(given2: HistoryReplay, o: OpHistoryEntry): Expiry {
   if (o.status === statusNotInstalled) {
-    return Age$({ over: false, clears: false })
+    return Expiry$({ over: false, clears: false })
   }
   const timeout = failureTimeoutOf(given2.work, given2.r)
   const resource = itemAt(given2.work.resources, given2.r, '82:18')
@@ -191,26 +207,26 @@ export function expiryOf(given2: Reading_, o: Outcome): Age {
   const failCount = failCountOn(given2.work, given2.r, given2.h).count
   const unexpiredCount = unexpiredFailCount(given2.work, given2.r, given2.h, timeout).count
   const over = old && (failCount === 0 || unexpiredCount === 0)
-  return Age$({
+  return Expiry$({
     over,
     clears: over ? failCount > 0 || o.latest && resource.pause > 0 : parametersChangedSinceFailure(given2, o),
   })
 }
 
 /** Whether the last failure is a start or monitor whose parameters have since changed. */
-export function parametersChangedSinceFailure(given2: Reading_, o: Outcome): boolean {
+export function parametersChangedSinceFailure(given2: HistoryReplay, o: OpHistoryEntry): boolean {
   return o.latest &&
     (o.task === taskStart || o.task === taskMonitor) &&
     o.parameters !== 'Same' &&
     o.parameters !== 'Unrecorded'
 }
 
-export function scheduleClearFailCount(given2: Reading_): Reading_ {
+export function scheduleClearFailCount(given2: HistoryReplay): HistoryReplay {
   return alter(given2, { work: ensureAction(given2.work, given2.r, taskKey('ClearFailures'), given2.h, false).work })
 }
 
-export function setRole(given2: Reading_, role: number): Reading_ {
-  let work: Work_ = given2.work
+export function setRole(given2: HistoryReplay, role: number): HistoryReplay {
+  let work: SchedulerState = given2.work
   const key = given2.r
   work = alter(work, {
     resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '114:3'), { role }), '114:3'),
@@ -219,12 +235,12 @@ export function setRole(given2: Reading_, role: number): Reading_ {
 }
 
 /** The resource to ban after a failure: the whole clone for an anonymous instance, and otherwise `r` itself. */
-export function banTarget(work: Work_, r: number): number {
+export function banTarget(work: SchedulerState, r: number): number {
   return itemAt(work.resources, r, '119:54').unique ? r : topOf(work, r)
 }
 
 /** Sets the role to Unpromoted in a promotable clone, and otherwise to Started. */
-export function setRunningRole(given2: Reading_): Reading_ {
+export function setRunningRole(given2: HistoryReplay): HistoryReplay {
   return setRole(
     given2,
     itemAt(given2.work.resources, topOf(given2.work, given2.r), '123:21').promotable ? unpromoted : started,
@@ -234,50 +250,50 @@ export function setRunningRole(given2: Reading_): Reading_ {
 /**
  * Remaps the status of an entry by its exit code, to success or a soft, hard or fatal error. Some codes also set the role.
  */
-export function remapStatus(given2: Reading_, o: Outcome, expired: boolean): Meaning {
+export function remapStatus(given2: HistoryReplay, o: OpHistoryEntry, expired: boolean): RemappedResult {
   if (isMaskedProbeFailure(given2, o)) {
-    return Meaning$({ reading: given2, status: statusDone, code: exitNotRunning })
+    return RemappedResult$({ reading: given2, status: statusDone, code: exitNotRunning })
   }
   const code = effectiveExitCode(o.code)
   if (o.status === statusNoFenceDevice || o.status === statusNoSecrets) {
-    return Meaning$({ reading: given2, status: statusHardError, code })
+    return RemappedResult$({ reading: given2, status: statusHardError, code })
   }
   if (o.status !== statusDone && o.status !== statusError) {
-    return Meaning$({ reading: given2, status: o.status, code })
+    return RemappedResult$({ reading: given2, status: o.status, code })
   }
   const usual: number = o.expected > exitUnknown && code === o.expected ? statusDone : statusError
   const managed = itemAt(given2.work.resources, given2.r, '141:17').managed
   if (code === exitOk) {
-    return Meaning$({ reading: given2, status: isProbe(o) ? statusDone : usual, code })
+    return RemappedResult$({ reading: given2, status: isProbe(o) ? statusDone : usual, code })
   }
   if (code === exitNotRunning && (isProbe(o) || o.expected === code || !managed)) {
-    return Meaning$({ reading: markStopped(given2), status: statusDone, code })
+    return RemappedResult$({ reading: markStopped(given2), status: statusDone, code })
   }
   if (code === exitPromoted) {
     const seen = expired && code !== o.expected ? given2 : setRole(given2, promoted)
-    return Meaning$({ reading: seen, status: isProbe(o) ? statusDone : usual, code })
+    return RemappedResult$({ reading: seen, status: isProbe(o) ? statusDone : usual, code })
   }
   if (code === exitFailedPromoted) {
-    return Meaning$({ reading: expired ? given2 : setRole(given2, promoted), status: statusError, code })
+    return RemappedResult$({ reading: expired ? given2 : setRole(given2, promoted), status: statusError, code })
   }
   if (code === exitNotConfigured) {
-    return Meaning$({ reading: given2, status: statusFatalError, code })
+    return RemappedResult$({ reading: given2, status: statusFatalError, code })
   }
   if (code === exitUnimplemented && o.interval > 0) {
-    return Meaning$({ reading: given2, status: statusNotSupported, code })
+    return RemappedResult$({ reading: given2, status: statusNotSupported, code })
   }
   if (code === exitInvalidParameter ||
     code === exitUnimplemented ||
     code === exitNoPermission ||
     code === exitNotInstalled) {
-    return Meaning$({ reading: expired ? given2 : blockIfUnfenceable(given2, o), status: statusHardError, code })
+    return RemappedResult$({ reading: expired ? given2 : blockIfUnfenceable(given2, o), status: statusHardError, code })
   }
-  return Meaning$({ reading: given2, status: statusError, code })
+  return RemappedResult$({ reading: given2, status: statusError, code })
 }
 
 /** Records that the resource is cleanly stopped, which cancels any outstanding recovery. */
-export function markStopped(given2: Reading_): Reading_ {
-  let work: Work_ = given2.work
+export function markStopped(given2: HistoryReplay): HistoryReplay {
+  let work: SchedulerState = given2.work
   const key = given2.r
   work = alter(work, {
     resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '174:3'), { role: stopped }), '174:3'),
@@ -295,11 +311,11 @@ export function markStopped(given2: Reading_): Reading_ {
 }
 
 /** Blocks a resource whose stop failed with a hard error, if its node cannot be fenced. */
-export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
+export function blockIfUnfenceable(given2: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
   if (o.task !== taskStop || mayFence(given2.work, given2.h)) {
     return given2
   }
-  let work: Work_ = given2.work
+  let work: SchedulerState = given2.work
   const key = given2.r
   work = alter(work, {
     resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '183:3'), { managed: false }), '183:3'),
@@ -317,7 +333,7 @@ export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
 }
 
 /** Applies a masked probe failure: the resource counts as stopped, and is banned from the node. */
-export function applyMaskedProbe(given2: Reading_, o: Outcome): Reading_ {
+export function applyMaskedProbe(given2: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
   const seen = applySuccess(given2, o, o.expected)
   return alter(seen, {
     work: addScore(seen.work, banTarget(seen.work, seen.r), seen.h, negate(infinity), 'a probe could not run'),
@@ -325,7 +341,7 @@ export function applyMaskedProbe(given2: Reading_, o: Outcome): Reading_ {
 }
 
 /** Applies a pending operation, unless a failure of the same operation is at least as recent. */
-export function applyPending(given2: Reading_, o: Outcome): Reading_ {
+export function applyPending(given2: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
   const newer: boolean = given(
     given2.failure,
     it =>
@@ -334,7 +350,7 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
   if (newer) {
     return given2
   }
-  let replay: Reading_ = given2
+  let replay: HistoryReplay = given2
   if (o.task === taskStart) {
     replay = setRunningRole(replay)
     const key = given2.r
@@ -382,7 +398,7 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
 }
 
 /** Applies a successful operation. */
-export function applySuccess(given2: Reading_, o: Outcome, code: number): Reading_ {
+export function applySuccess(given2: HistoryReplay, o: OpHistoryEntry, code: number): HistoryReplay {
   if (code === exitNotInstalled || isMaskedProbeFailure(given2, o)) {
     return setRole(given2, stopped)
   }
@@ -437,12 +453,12 @@ export function applySuccess(given2: Reading_, o: Outcome, code: number): Readin
 /**
  * Cancels the recovery from an earlier failure after a success. The on-fail values stop, ban, standby and fence remain in force.
  */
-export function clearRecovery(given2: Reading_): Reading_ {
+export function clearRecovery(given2: HistoryReplay): HistoryReplay {
   const onFail = given2.remedy
   if (onFail === 'stop' || onFail === 'ban' || onFail === 'standby' || onFail === 'fence') {
     return given2
   }
-  let work: Work_ = given2.work
+  let work: SchedulerState = given2.work
   const key = given2.r
   work = alter(work, {
     resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '249:3'), { next: unknown_ }), '249:3'),
@@ -451,8 +467,8 @@ export function clearRecovery(given2: Reading_): Reading_ {
 }
 
 /** Marks the managed connection of the node as failed, after an operation could not reach its executor. */
-export function failConnection(given2: Reading_): Reading_ {
-  let work: Work_ = given2.work
+export function failConnection(given2: HistoryReplay): HistoryReplay {
+  let work: SchedulerState = given2.work
   const c = itemAt(work.hosts, given2.h, '256:6').connection
   matched: {
     if (c !== null) {
@@ -477,7 +493,7 @@ export function failConnection(given2: Reading_): Reading_ {
  * Applies a failed operation. With on-fail=ignore it counts as a success. A hard error bans the resource from the node, and a
  * fatal error bans it from all nodes.
  */
-export function applyFailure(given2: Reading_, o: Outcome, status: number, code: number): Reading_ {
+export function applyFailure(given2: HistoryReplay, o: OpHistoryEntry, status: number, code: number): HistoryReplay {
   return nested(
     () => {
       if (status === statusNotConnected) {
@@ -486,7 +502,7 @@ export function applyFailure(given2: Reading_, o: Outcome, status: number, code:
       const onFail = onFailOf(given2.work, given2.r, o.task, o.interval)
       const stopsWithContainer = onFail === 'container' && o.task === taskStop
       if ((onFail === 'ignore' || stopsWithContainer) && status !== statusNotInstalled) {
-        let replay: Reading_ = applySuccess(given2, o, o.expected)
+        let replay: HistoryReplay = applySuccess(given2, o, o.expected)
         const key = given2.r
         replay = alter(replay, {
           work: alter(replay.work, {
@@ -503,7 +519,7 @@ export function applyFailure(given2: Reading_, o: Outcome, status: number, code:
         }
         return replay
       }
-      let replay2: Reading_ = recordFailure(given2, o, code, onFail)
+      let replay2: HistoryReplay = recordFailure(given2, o, code, onFail)
       const banned = banTarget(replay2.work, given2.r)
       if (status === statusNotInstalled && onFail === 'ignore') {
         replay2 = alter(replay2, { remedy: 'ban' })
@@ -528,8 +544,8 @@ export function applyFailure(given2: Reading_, o: Outcome, status: number, code:
  * Records a failure and its on-fail value, and sets the current and next role accordingly. A failed stop bans the resource from the
  * node.
  */
-export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail: string): Reading_ {
-  let replay: Reading_ = alter(given2, {
+export function recordFailure(given2: HistoryReplay, o: OpHistoryEntry, code: number, onFail: string): HistoryReplay {
+  let replay: HistoryReplay = alter(given2, {
     failure: o,
     remedy: severity(given2.remedy) < severity(onFail) ? onFail : given2.remedy,
   })
@@ -609,3 +625,11 @@ export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail
   }
   return replay
 }
+
+// The serialised names, for programs that import them.
+export type Reading_ = HistoryReplay
+export const ReadingShape = HistoryReplayShape
+export type Age = Expiry
+export const AgeShape = ExpiryShape
+export type Meaning = RemappedResult
+export const MeaningShape = RemappedResultShape

@@ -3,8 +3,8 @@
 import { partialOps } from '../../../src/core/partial.ts'
 import { type List, maker } from '../../../src/core/value.ts'
 import type { Cib } from '../../policy/cib.ts'
-import type { Options, Placement, Policy } from '../../policy/state.ts'
-import { type Block, boolValue, durationValue, emptyContext, merged, textValue } from '../../policy/values.ts'
+import type { NoQuorumPolicy, Options, PlacementStrategy } from '../../policy/state.ts'
+import { type NameValueSet, boolValue, durationValue, emptyContext, merged, textValue } from '../../policy/values.ts'
 
 /**
  * Reads the cluster options, with their defaults ("Cluster Options" in Pacemaker Explained). Where Pacemaker has renamed an
@@ -69,7 +69,7 @@ export function lacksFenceDevice(options: Options): boolean {
   return options.fencing && !options.devices
 }
 
-export function placementOf(name2: string): Placement {
+export function placementOf(name2: string): PlacementStrategy {
   if (name2 === 'utilization') return 'ByRoom'
   if (name2 === 'balanced') return 'Balanced'
   if (name2 === 'minimal') return 'Minimal'
@@ -80,7 +80,7 @@ export function placementOf(name2: string): Placement {
  * Parses no-quorum-policy. The value fence falls back to stop unless fencing is enabled and the partition has quorum or
  * no-quorum-panic is set.
  */
-export function policyOf(cib: Cib, name2: string, fencing: boolean): Policy {
+export function policyOf(cib: Cib, name2: string, fencing: boolean): NoQuorumPolicy {
   if (name2 === 'ignore') {
     return 'Ignore'
   }
@@ -98,7 +98,7 @@ export function usesUnfencing(cib: Cib): boolean {
   return namesUnfencing(cib.resourceDefaults) || cib.resources.items.some(r => namesUnfencing(r.meta))
 }
 
-export function namesUnfencing(blocks: List<Block>): boolean {
+export function namesUnfencing(blocks: List<NameValueSet>): boolean {
   return blocks.items.some(
     b => textValue(b.values, 'provides', '') === 'unfencing' || textValue(b.values, 'requires', '') === 'unfencing'
   )

@@ -7,7 +7,7 @@ import { ensureAction, taskKey } from '../../policy/actions/actions.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
 import { addScore } from '../../policy/assign/node-scores.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Work_, stopped } from '../../policy/state.ts'
+import { type SchedulerState, stopped } from '../../policy/state.ts'
 import { markUnclean } from '../../policy/unpack/remotes.ts'
 
 /**
@@ -26,8 +26,14 @@ const ActiveThere$ = maker<Cause>('kind', 'resource', 'revocable')
  * Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there. The internal
  * values are reset (for a failed remote connection), container (restart-container) and ban (migrate).
  */
-export function applyOnFail(work: Work_, r: number, h: number, onFail: string, isActive: boolean): Work_ {
-  let work2: Work_ = work
+export function applyOnFail(
+  work: SchedulerState,
+  r: number,
+  h: number,
+  onFail: string,
+  isActive: boolean,
+): SchedulerState {
+  let work2: SchedulerState = work
   if (onFail === 'demote') {
     work2 = alter(work2, {
       resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '15:7'), { failed: true }), '15:7'),
@@ -81,8 +87,8 @@ export function applyOnFail(work: Work_, r: number, h: number, onFail: string, i
  * Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
  * reconnect_interval.
  */
-export function recoverConnection(work: Work_, r: number, h: number, isActive: boolean): Work_ {
-  let work2: Work_ = work
+export function recoverConnection(work: SchedulerState, r: number, h: number, isActive: boolean): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { failed: true }), '42:3'),
   })
@@ -115,8 +121,8 @@ export function recoverConnection(work: Work_, r: number, h: number, isActive: b
 }
 
 /** Recovers a resource by restarting its container. */
-export function recoverContainer(work: Work_, r: number, h: number, isActive: boolean): Work_ {
-  let work2: Work_ = work
+export function recoverContainer(work: SchedulerState, r: number, h: number, isActive: boolean): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '56:3'), { failed: true }), '56:3'),
   })
@@ -139,8 +145,8 @@ export function recoverContainer(work: Work_, r: number, h: number, isActive: bo
  * Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
  * if fencing is enabled.
  */
-export function recoverFromOfflineNode(work: Work_, r: number, h: number): Work_ {
-  let work2: Work_ = work
+export function recoverFromOfflineNode(work: SchedulerState, r: number, h: number): SchedulerState {
+  let work2: SchedulerState = work
   const it = itemAt(work2.hosts, h, '69:9').reach
   if (it === 'Guest') {
     work2 = alter(work2, {

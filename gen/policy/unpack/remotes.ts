@@ -5,9 +5,17 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, compare } from '../../../src/core/value.ts'
 import type { Cause } from '../../policy/actions/causes.ts'
 import { addNodeScore } from '../../policy/assign/node-scores.ts'
-import type { Failures, Promotion } from '../../policy/cib.ts'
+import type { FailCountEntry, Promotion } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Host, type Options, type Resource, type Work_, allNamed, started, stopped } from '../../policy/state.ts'
+import {
+  type Options,
+  type Resource,
+  type SchedulerNode,
+  type SchedulerState,
+  allNamed,
+  started,
+  stopped,
+} from '../../policy/state.ts'
 import { boolValue, emptyContext, merged, textValue } from '../../policy/values.ts'
 
 /**
@@ -20,7 +28,7 @@ const file = 'spec/policy/unpack/remotes.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
 /** The resource that runs a guest node, or None for other nodes. */
-export function containerOf(work: Work_, h: number): number | null {
+export function containerOf(work: SchedulerState, h: number): number | null {
   const r = itemAt(work.hosts, h, '12:60').connection
   if (r !== null) return itemAt(work.resources, r, '13:14').container
   return null
@@ -29,7 +37,7 @@ export function containerOf(work: Work_, h: number): number | null {
 /**
  * Whether actions can run on a node: it is online, or it is a guest that needs no reset and so comes up with its container.
  */
-export function reachable(h: Host): boolean {
+export function reachable(h: SchedulerNode): boolean {
   return h.online || h.reach === 'Guest' && !h.renewed
 }
 
@@ -37,7 +45,7 @@ export function reachable(h: Host): boolean {
  * Whether the history of a remote or guest node can be read yet: its connection, and any container, must be known to be started.
  * With shutdown locks, a remote node's history is always read.
  */
-export function isHistoryReadable(work: Work_, h: number): boolean {
+export function isHistoryReadable(work: SchedulerState, h: number): boolean {
   const r = itemAt(work.hosts, h, '24:66').connection
   if (r === null) return false
   const c = itemAt(work.resources, r, '26:20').container
@@ -47,7 +55,7 @@ export function isHistoryReadable(work: Work_, h: number): boolean {
 }
 
 /** Updates a node's state from that of its connection. */
-export function updateFromConnection(given2: Work_, h: number): Work_ {
+export function updateFromConnection(given2: SchedulerState, h: number): SchedulerState {
   const r = itemAt(given2.hosts, h, '33:80').connection
   if (r === null) return given2
   return setNode(
@@ -61,7 +69,7 @@ export function updateFromConnection(given2: Work_, h: number): Work_ {
  * A node is online if its connection is started, and neither that nor its container has failed or stopped. A guest needs a reset
  * if its container has failed or its connection runs on a lost node.
  */
-export function stateFromConnection(work: Work_, node: Host, connection: Resource): Host {
+export function stateFromConnection(work: SchedulerState, node: SchedulerNode, connection: Resource): SchedulerNode {
   const up = connection.role === started
   const seen = alter(node, { online: node.online || up, shutdown: node.shutdown || up && connection.next === stopped })
   const inside = given(
@@ -86,7 +94,7 @@ export function stateFromConnection(work: Work_, node: Host, connection: Resourc
 /**
  * Marks a remote or guest node as seen, and applies its attributes. An unmanaged connection puts the node in maintenance.
  */
-export function unpackRemoteAttributes(given2: Work_, h: number): Work_ {
+export function unpackRemoteAttributes(given2: SchedulerState, h: number): SchedulerState {
   const node = itemAt(given2.hosts, h, '61:14')
   const managed: boolean = given(
     node.connection,
@@ -105,8 +113,8 @@ export function unpackRemoteAttributes(given2: Work_, h: number): Work_ {
   )
 }
 
-export function setNode(work: Work_, h: number, node: Host): Work_ {
-  let work2: Work_ = work
+export function setNode(work: SchedulerState, h: number, node: SchedulerNode): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, { hosts: replaceAt(work2.hosts, h, node, '79:71') })
   return work2
 }
@@ -114,8 +122,8 @@ export function setNode(work: Work_, h: number, node: Host): Work_ {
 /**
  * Stops the connections of nodes that are shutting down, and sets the state of the nodes whose history was `unread`.
  */
-export function finishRemoteNodes(given2: Work_, unread: List<number>): Work_ {
-  let work: Work_ = given2
+export function finishRemoteNodes(given2: SchedulerState, unread: List<number>): SchedulerState {
+  let work: SchedulerState = given2
   for (const h of indices(given2.hosts).items) {
     const r = itemAt(work.hosts, h, '85:8').connection
     if (r !== null) {
@@ -138,15 +146,15 @@ export function finishRemoteNodes(given2: Work_, unread: List<number>): Work_ {
 }
 
 /** Discards a node's transient attributes, promotion scores and fail counts. */
-export function discardTransientState(work: Work_, h: number): Work_ {
-  let work2: Work_ = work
+export function discardTransientState(work: SchedulerState, h: number): SchedulerState {
+  let work2: SchedulerState = work
   const node = itemAt(work2.cib.nodes, h, '95:14')
   work2 = alter(work2, {
     cib: alter(work2.cib, {
       nodes: replaceAt(
         work2.cib.nodes,
         h,
-        alter(node, { promotions: List.of<Promotion>(), failures: List.of<Failures>() }),
+        alter(node, { promotions: List.of<Promotion>(), failures: List.of<FailCountEntry>() }),
         '96:3',
       ),
     }),
@@ -166,8 +174,8 @@ export function discardTransientState(work: Work_, h: number): Work_ {
  * Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
  * resources. The container's ID is the name of the node attribute whose value is `#launcher`, because values lose their case.
  */
-export function linkRemovedGuests(given2: Work_): Work_ {
-  let work: Work_ = given2
+export function linkRemovedGuests(given2: SchedulerState): SchedulerState {
+  let work: SchedulerState = given2
   for (const h2 of indices(given2.hosts).items.filter(
     h => itemAt(given2.hosts, h, '104:51').reach === 'Remote' && itemAt(given2.hosts, h, '104:85').connection !== null
   )) {
@@ -201,8 +209,8 @@ export function linkRemovedGuests(given2: Work_): Work_ {
 /**
  * Marks a node as unclean, so that it is fenced. For a guest node, its managed container is marked as failed instead.
  */
-export function markUnclean(given2: Work_, h: number, cause: Cause): Work_ {
-  let work: Work_ = given2
+export function markUnclean(given2: SchedulerState, h: number, cause: Cause): SchedulerState {
+  let work: SchedulerState = given2
   const c = containerOf(given2, h)
   if (c !== null) {
     const container = itemAt(work.resources, c, '124:23')
@@ -236,7 +244,7 @@ export function markUnclean(given2: Work_, h: number, cause: Cause): Work_ {
 }
 
 /** Whether a node can be fenced. A guest can if each node that runs its container is online or can be fenced. */
-export function mayFence(work: Work_, h: number): boolean {
+export function mayFence(work: SchedulerState, h: number): boolean {
   const c = containerOf(work, h)
   if (c !== null) return itemAt(work.resources, c, '146:26').active.items.every(
     n => itemAt(work.hosts, n, '146:52').online || mayFenceByDevice(work, work.options, n)
@@ -249,7 +257,7 @@ export function mayFence(work: Work_, h: number): boolean {
  * remote node also needs fence-remote-without-quorum, or all allowed nodes of its connection online, since another partition may
  * have connected to it.
  */
-export function mayFenceByDevice(work: Work_, options: Options, h: number): boolean {
+export function mayFenceByDevice(work: SchedulerState, options: Options, h: number): boolean {
   if (!options.fencing || !options.devices) {
     return false
   }
@@ -273,8 +281,8 @@ export function mayFenceByDevice(work: Work_, options: Options, h: number): bool
 /**
  * Bans a resource from remote, guest and satellite nodes. Only cluster nodes can run connections and fence devices.
  */
-export function banFromRemoteNodes(given2: Work_, r: number): Work_ {
-  let work: Work_ = given2
+export function banFromRemoteNodes(given2: SchedulerState, r: number): SchedulerState {
+  let work: SchedulerState = given2
   for (const h of indices(given2.hosts).items) {
     if ((itemAt(given2.hosts, h, '172:9').connection !== null ||
       has(itemAt(given2.hosts, h, '172:62').attributes, '#satellite')) &&
@@ -286,7 +294,7 @@ export function banFromRemoteNodes(given2: Work_, r: number): Work_ {
 }
 
 /** After a connection is assigned, marks its node as online, or as shutting down if the connection will not run. */
-export function updateAssignedConnection(given2: Work_, r: number): Work_ {
+export function updateAssignedConnection(given2: SchedulerState, r: number): SchedulerState {
   const h = itemAt(given2.resources, r, '181:84').connects
   if (h === null) return given2
   return setNode(
@@ -296,7 +304,7 @@ export function updateAssignedConnection(given2: Work_, r: number): Work_ {
   )
 }
 
-export function stateAfterAssignment(node: Host, connection: Resource): Host {
+export function stateAfterAssignment(node: SchedulerNode, connection: Resource): SchedulerNode {
   return connection.place === null || connection.next === stopped
     ? alter(node, { shutdown: true })
     : alter(node, { online: true, unclean: node.unclean && node.heard })

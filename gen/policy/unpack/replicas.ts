@@ -4,7 +4,7 @@ import { alter, append, first, indices, last, negate, put } from '../../../src/c
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, maker } from '../../../src/core/value.ts'
 import { infinity } from '../../policy/scores.ts'
-import type { Replica, Work_ } from '../../policy/state.ts'
+import type { Replica, SchedulerState } from '../../policy/state.ts'
 import { type Value, scoreValue, textValue } from '../../policy/values.ts'
 
 /**
@@ -20,8 +20,8 @@ const Replica$ = maker<Replica>('container', 'address', 'connection', 'instance'
 /**
  * Groups the members of a bundle into replicas. The CIB reader creates them, and labels them with `#replica` (a number) and `#part`.
  */
-export function linkReplicas(given2: Work_, bundle: number): Work_ {
-  let work: Work_ = given2
+export function linkReplicas(given2: SchedulerState, bundle: number): SchedulerState {
+  let work: SchedulerState = given2
   const members = itemAt(given2.resources, bundle, '11:17').members
   const clone = last(new List<number>(members.items.filter(m => itemAt(given2.resources, m, '12:46').sort === 'Clone')))
   for (const m2 of members.items) {
@@ -88,8 +88,12 @@ export function partOf(meta: SortedMap<string, Value>): string {
 }
 
 /** Restricts a bundled instance, and its probes, to its own bundle node. */
-export function restrictToBundleNode(work: Work_, instance: number | null, node: number | null): Work_ {
-  let work2: Work_ = work
+export function restrictToBundleNode(
+  work: SchedulerState,
+  instance: number | null,
+  node: number | null,
+): SchedulerState {
+  let work2: SchedulerState = work
   if (instance === null || node === null) {
     return work2
   }
@@ -132,19 +136,19 @@ export function restrictToBundleNode(work: Work_, instance: number | null, node:
   return work2
 }
 
-export function containers(work: Work_, bundle: number): List<number> {
+export function containers(work: SchedulerState, bundle: number): List<number> {
   return new List<number>(itemAt(work.resources, bundle, '56:85').replicas.items.map(p => p.container))
 }
 
 /** The containers of a bundle, or the members of any other resource. */
-export function instancesIn(work: Work_, r: number): List<number> {
+export function instancesIn(work: SchedulerState, r: number): List<number> {
   return itemAt(work.resources, r, '60:6').sort === 'Bundle'
     ? containers(work, r)
     : itemAt(work.resources, r, '60:72').members
 }
 
 /** The clone of the resource that runs inside a bundle's containers. */
-export function cloneIn(work: Work_, bundle: number): number | null {
+export function cloneIn(work: SchedulerState, bundle: number): number | null {
   return last(
     new List<number>(
       itemAt(work.resources, bundle, '64:20').members.items.filter(
@@ -157,12 +161,12 @@ export function cloneIn(work: Work_, bundle: number): number | null {
 /**
  * The resource whose role counts for `r`: the instance inside it if it is a bundle's container, and otherwise `r`.
  */
-export function roleHolder(work: Work_, r: number): number {
+export function roleHolder(work: SchedulerState, r: number): number {
   return itemAt(work.resources, r, '67:52').inside ?? r
 }
 
 /** Maps a bundle node to the node that its container is assigned to. Other nodes map to themselves. */
-export function containerNode(work: Work_, h: number | null): number | null {
+export function containerNode(work: SchedulerState, h: number | null): number | null {
   if (h !== null) {
     if (itemAt(work.hosts, h, '71:21').closed) {
       const c = itemAt(work.hosts, h, '71:61').connection

@@ -7,13 +7,13 @@ import type { Cib, ResourceEntry } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
 import {
   type Discovery,
-  type Host,
-  type Need,
+  type LocationScores,
   type Options,
   type Replica,
+  type Requires,
   type Resource,
-  type Spot,
-  type Work_,
+  type SchedulerNode,
+  type SchedulerState,
   noIndices,
   stopped,
   unknown_,
@@ -102,12 +102,12 @@ const Resource$ = maker<Resource>(
 
 /** Appends the resource for CIB entry `e`, with all its members or instances. */
 export function unpackResource(
-  given2: Work_,
+  given2: SchedulerState,
   e: number,
   parent: number | null,
   number2: number | null,
   removed: boolean,
-): Work_ {
+): SchedulerState {
   return nested(
     () => {
       return addResource(given2, alter(resourceOf(given2, e, parent, number2), { removed }))
@@ -116,10 +116,10 @@ export function unpackResource(
   )
 }
 
-export function addResource(work: Work_, resource: Resource): Work_ {
+export function addResource(work: SchedulerState, resource: Resource): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       const r = size(work2.resources)
       work2 = alter(work2, {
         resources: append(work2.resources, resource),
@@ -183,7 +183,7 @@ export function addResource(work: Work_, resource: Resource): Work_ {
 /**
  * The initial state of a resource: stopped, unassigned, and allowed on all ordinary nodes if the cluster is symmetric.
  */
-export function resourceOf(work: Work_, e: number, parent: number | null, number2: number | null): Resource {
+export function resourceOf(work: SchedulerState, e: number, parent: number | null, number2: number | null): Resource {
   const entry = itemAt(work.cib.resources, e, '48:15')
   const options = work.options
   const meta = metaOf(work, entry, parent)
@@ -252,7 +252,7 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     pendingAt: null,
     dangling: List.of<number>(),
     migration: null,
-    locations: List.of<Spot>(),
+    locations: List.of<LocationScores>(),
     exclusive: false,
     discovery: emptyMap<number, Discovery>(),
     scores: new List<number | null>(
@@ -270,7 +270,7 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
 }
 
 /** The node of a connection resource, which has the same name as the resource. */
-export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
+export function nodeOf(work: SchedulerState, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
     ? null
     : first(
@@ -289,8 +289,8 @@ export function numberOf(value: Value | null): number | null {
 }
 
 /** Links each primitive to the container that it runs in. The members of groups and clones inherit the setting. */
-export function linkContainers(given2: Work_): Work_ {
-  let work: Work_ = given2
+export function linkContainers(given2: SchedulerState): SchedulerState {
+  let work: SchedulerState = given2
   for (const r of indices(given2.resources).items) {
     const containerEntry = numberOf(get(itemAt(given2.resources, r, '152:39').meta, '#container'))
     if (containerEntry !== null && size(itemAt(given2.resources, r, '153:35').members) === 0) {
@@ -326,7 +326,7 @@ export function thresholdOf(given2: number): number {
 }
 
 /** The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults. */
-export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
+export function metaOf(work: SchedulerState, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
   const context = alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
   const inherited = parent !== null ? itemAt(work.resources, parent, '171:16').meta : emptyMap<string, Value>()
   let own: SortedMap<string, Value> = merged(entry.meta, context)
@@ -361,7 +361,7 @@ export function supportsUniqueClones(cib: Cib, entry: ResourceEntry): boolean {
 /**
  * The effective `requires`. Fence devices and connections (`device`) default to quorum, because they cannot wait for fencing.
  */
-export function requiresOf(options: Options, requires: string, device: boolean): Need {
+export function requiresOf(options: Options, requires: string, device: boolean): Requires {
   if (requires === 'nothing') {
     return 'Nothing'
   }
@@ -393,7 +393,7 @@ export function targetRoleOf(meta: SortedMap<string, Value>, promotable: boolean
  * clone-max, or a bundle's number of replicas. The default is the number of nodes, excluding removed remote nodes and the nodes
  * of bundles that are configured after the clone.
  */
-export function cloneMax(work: Work_, clone: number): number {
+export function cloneMax(work: SchedulerState, clone: number): number {
   const resource = itemAt(work.resources, clone, '215:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
@@ -404,7 +404,7 @@ export function cloneMax(work: Work_, clone: number): number {
   return Math.max(
     1,
     size(
-      new List<Host>(
+      new List<SchedulerNode>(
         work.hosts.items.filter(h => !has(h.attributes, '#former') && (!h.closed || (h.connection ?? clone) < clone)),
       ),
     ),
@@ -412,7 +412,7 @@ export function cloneMax(work: Work_, clone: number): number {
 }
 
 /** clone-node-max, which is 1 for an anonymous clone, or a bundle's replicas-per-host. */
-export function cloneNodeMax(work: Work_, clone: number): number {
+export function cloneNodeMax(work: SchedulerState, clone: number): number {
   const resource = itemAt(work.resources, clone, '232:18')
   if (resource.sort === 'Bundle') {
     return scoreValue(resource.meta, '#replicas-per-host', 1)
@@ -420,12 +420,12 @@ export function cloneNodeMax(work: Work_, clone: number): number {
   return resource.unique ? Math.max(0, scoreValue(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-export function promotedMax(work: Work_, clone: number): number {
+export function promotedMax(work: SchedulerState, clone: number): number {
   const meta = itemAt(work.resources, clone, '238:14').meta
   return Math.max(0, scoreValue(meta, 'promoted-max', scoreValue(meta, 'master-max', 1)))
 }
 
-export function promotedNodeMax(work: Work_, clone: number): number {
+export function promotedNodeMax(work: SchedulerState, clone: number): number {
   const meta = itemAt(work.resources, clone, '243:14').meta
   return Math.max(0, scoreValue(meta, 'promoted-node-max', scoreValue(meta, 'master-node-max', 1)))
 }
@@ -433,11 +433,11 @@ export function promotedNodeMax(work: Work_, clone: number): number {
 /**
  * Whether the members of a group are colocated. They are colocated and ordered unless its deprecated options disable that.
  */
-export function colocated(work: Work_, group: number): boolean {
+export function colocated(work: SchedulerState, group: number): boolean {
   return boolValue(itemAt(work.resources, group, '248:66').meta, 'collocated', true)
 }
 
-export function ordered(work: Work_, r: number): boolean {
+export function ordered(work: SchedulerState, r: number): boolean {
   return boolValue(
     itemAt(work.resources, r, '250:13').meta,
     'ordered',
@@ -445,6 +445,6 @@ export function ordered(work: Work_, r: number): boolean {
   )
 }
 
-export function interleaved(work: Work_, clone: number): boolean {
+export function interleaved(work: SchedulerState, clone: number): boolean {
   return boolValue(itemAt(work.resources, clone, '251:68').meta, 'interleave', false)
 }

@@ -19,46 +19,46 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } f
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
 import {
-  type Report,
-  type Reported,
-  type Stance,
-  type Tell,
-  TellShape,
-  type Word,
-  WordShape,
+  type LegacyEntry,
+  type LegacyReport,
+  type ParentMessage,
+  ParentMessageShape,
+  type ParentMulticast,
+  ParentMulticastShape,
+  type SyncReport,
 } from '../../satellite/messages.ts'
 import {
   type Adopted,
   AdoptedShape,
-  type Ahead,
-  AheadShape,
   type Attached,
   AttachedShape,
-  type Debt,
   type Detached,
   DetachedShape,
-  type Down,
-  DownShape,
+  type Downstream,
+  DownstreamShape,
+  type GroupSnapshot,
+  GroupSnapshotShape,
   type Hello,
   HelloShape,
   type Leaving,
   LeavingShape,
   type Linked,
   LinkedShape,
-  type Mark,
-  MarkShape,
+  type MessageId,
+  MessageIdShape,
   type Missed,
   MissedShape,
+  type NumberedMessage,
+  NumberedMessageShape,
   type OlderParent,
   OlderParentShape,
   type Orphaned,
   OrphanedShape,
-  type Owes,
-  OwesShape,
+  type OutboxReport,
+  OutboxReportShape,
+  type OutboxState,
   type ParentLeft,
   ParentLeftShape,
-  type Place,
-  PlaceShape,
   type QuorumForwarded,
   QuorumForwardedShape,
   type Reached,
@@ -67,8 +67,6 @@ import {
   RelayedShape,
   type Release,
   ReleaseShape,
-  type Roster,
-  RosterShape,
   type SatelliteIdTaken,
   SatelliteIdTakenShape,
   type SatelliteLeft,
@@ -77,16 +75,18 @@ import {
   SatelliteLostShape,
   type SatellitesSteered,
   SatellitesSteeredShape,
-  type Saying,
-  SayingShape,
-  type Stamp,
-  StampShape,
-  type Taken,
-  TakenShape,
+  type SequenceNumber,
+  SequenceNumberShape,
+  type SessionRefused,
+  SessionRefusedShape,
+  type StaleEpoch,
+  StaleEpochShape,
   type Unlinked,
   UnlinkedShape,
-  type Up,
-  UpShape,
+  type Upstream,
+  UpstreamShape,
+  type Watermark,
+  WatermarkShape,
   type Welcome,
   WelcomeShape,
 } from '../../satellite/satellite.ts'
@@ -119,51 +119,51 @@ const file = 'spec/satellite/models/bench.mu'
 
 /** The messages of satellite/satellite, and the signals of both ends, in short. */
 export type BenchEvent =
-  | Rec & { readonly kind: 'Greets'; readonly epoch: Place }
+  | Rec & { readonly kind: 'Greets'; readonly epoch: SequenceNumber }
   | Rec & {
     readonly kind: 'Forwards'
-    readonly sequence: Place
+    readonly sequence: SequenceNumber
     readonly payload: Payload
     readonly sender: NodeId
     readonly number: number
   }
   | Rec & {
     readonly kind: 'Relays'
-    readonly sequence: Place
+    readonly sequence: SequenceNumber
     readonly payload: Payload
     readonly sender: NodeId
-    readonly id: Stamp
+    readonly id: MessageId
   }
   | Rec & {
     readonly kind: 'Snapshot'
-    readonly sequence: Place
+    readonly sequence: SequenceNumber
     readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
     readonly deliveredUpTo: number
     readonly gap: boolean
   }
-  | Rec & { readonly kind: 'Marks'; readonly sequence: Place }
+  | Rec & { readonly kind: 'Marks'; readonly sequence: SequenceNumber }
   | Rec & { readonly kind: 'Releases' }
   | Rec & {
     readonly kind: 'Outbox'
-    readonly firstEpoch: Place
+    readonly firstEpoch: SequenceNumber
     readonly acknowledged: number
-    readonly changes: List<Saying>
+    readonly changes: List<NumberedMessage>
   }
   | Rec & {
     readonly kind: 'Welcomes'
-    readonly epoch: Place
+    readonly epoch: SequenceNumber
     readonly incarnation: number
-    readonly last: Place | null
+    readonly last: SequenceNumber | null
     readonly processes: SortedSet<GroupPid>
   }
   | Rec & { readonly kind: 'Submits'; readonly number: number; readonly payload: Payload }
-  | Rec & { readonly kind: 'Refuses'; readonly epoch: Place }
-  | Rec & { readonly kind: 'IsAhead'; readonly epoch: Place; readonly reached: Place }
+  | Rec & { readonly kind: 'Refuses'; readonly epoch: SequenceNumber }
+  | Rec & { readonly kind: 'IsAhead'; readonly epoch: SequenceNumber; readonly reached: SequenceNumber }
   | Rec & { readonly kind: 'Departs' }
   | Rec & { readonly kind: 'Summarises'; readonly round: number }
   | Rec & { readonly kind: 'SendsTable'; readonly satellites: number; readonly complete: boolean }
   | Rec & { readonly kind: 'CastsBind'; readonly satellite: NodeId }
-  | Rec & { readonly kind: 'Casts'; readonly content: Word }
+  | Rec & { readonly kind: 'Casts'; readonly content: ParentMessage }
   | Rec & { readonly kind: 'Delivers'; readonly payload: Payload; readonly sender: NodeId }
   | Rec & { readonly kind: 'Answers'; readonly moving: SortedSet<NodeId>; readonly refusal: string }
   | Rec & { readonly kind: 'About'; readonly name: string; readonly node: NodeId }
@@ -189,11 +189,11 @@ export const BenchEventShape: EnumShape = {
   kind: 'enum',
   name: 'BenchEvent',
   cases: [
-    { name: 'Greets', fields: [{ name: 'epoch', shape: PlaceShape }] },
+    { name: 'Greets', fields: [{ name: 'epoch', shape: SequenceNumberShape }] },
     {
       name: 'Forwards',
       fields: [
-        { name: 'sequence', shape: PlaceShape },
+        { name: 'sequence', shape: SequenceNumberShape },
         { name: 'payload', shape: PayloadShape },
         { name: 'sender', shape: { kind: 'node' } },
         { name: 'number', shape: { kind: 'int' } },
@@ -202,43 +202,46 @@ export const BenchEventShape: EnumShape = {
     {
       name: 'Relays',
       fields: [
-        { name: 'sequence', shape: PlaceShape },
+        { name: 'sequence', shape: SequenceNumberShape },
         { name: 'payload', shape: PayloadShape },
         { name: 'sender', shape: { kind: 'node' } },
-        { name: 'id', shape: StampShape },
+        { name: 'id', shape: MessageIdShape },
       ],
     },
     {
       name: 'Snapshot',
       fields: [
-        { name: 'sequence', shape: PlaceShape },
+        { name: 'sequence', shape: SequenceNumberShape },
         { name: 'processes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: GroupPidShape } } },
         { name: 'deliveredUpTo', shape: { kind: 'int' } },
         { name: 'gap', shape: { kind: 'bool' } },
       ],
     },
-    { name: 'Marks', fields: [{ name: 'sequence', shape: PlaceShape }] },
+    { name: 'Marks', fields: [{ name: 'sequence', shape: SequenceNumberShape }] },
     { name: 'Releases', fields: [] },
     {
       name: 'Outbox',
       fields: [
-        { name: 'firstEpoch', shape: PlaceShape },
+        { name: 'firstEpoch', shape: SequenceNumberShape },
         { name: 'acknowledged', shape: { kind: 'int' } },
-        { name: 'changes', shape: { kind: 'list', of: SayingShape } },
+        { name: 'changes', shape: { kind: 'list', of: NumberedMessageShape } },
       ],
     },
     {
       name: 'Welcomes',
       fields: [
-        { name: 'epoch', shape: PlaceShape },
+        { name: 'epoch', shape: SequenceNumberShape },
         { name: 'incarnation', shape: { kind: 'int' } },
-        { name: 'last', shape: { kind: 'option', of: PlaceShape } },
+        { name: 'last', shape: { kind: 'option', of: SequenceNumberShape } },
         { name: 'processes', shape: { kind: 'set', of: GroupPidShape } },
       ],
     },
     { name: 'Submits', fields: [{ name: 'number', shape: { kind: 'int' } }, { name: 'payload', shape: PayloadShape }] },
-    { name: 'Refuses', fields: [{ name: 'epoch', shape: PlaceShape }] },
-    { name: 'IsAhead', fields: [{ name: 'epoch', shape: PlaceShape }, { name: 'reached', shape: PlaceShape }] },
+    { name: 'Refuses', fields: [{ name: 'epoch', shape: SequenceNumberShape }] },
+    {
+      name: 'IsAhead',
+      fields: [{ name: 'epoch', shape: SequenceNumberShape }, { name: 'reached', shape: SequenceNumberShape }],
+    },
     { name: 'Departs', fields: [] },
     { name: 'Summarises', fields: [{ name: 'round', shape: { kind: 'int' } }] },
     {
@@ -246,7 +249,7 @@ export const BenchEventShape: EnumShape = {
       fields: [{ name: 'satellites', shape: { kind: 'int' } }, { name: 'complete', shape: { kind: 'bool' } }],
     },
     { name: 'CastsBind', fields: [{ name: 'satellite', shape: { kind: 'node' } }] },
-    { name: 'Casts', fields: [{ name: 'content', shape: WordShape }] },
+    { name: 'Casts', fields: [{ name: 'content', shape: ParentMessageShape }] },
     {
       name: 'Delivers',
       fields: [{ name: 'payload', shape: PayloadShape }, { name: 'sender', shape: { kind: 'node' } }],
@@ -298,13 +301,13 @@ export const LoopedShape: RecordShape = {
 }
 
 const Ring$ = maker<Ring>('rep', 'seq')
-const Place$ = maker<Place>('ring', 'index', 'part')
-const Stamp$ = maker<Stamp>('born', 'number')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index', 'part')
+const MessageId$ = maker<MessageId>('born', 'number')
 const GroupPid$ = maker<GroupPid>('group', 'pid')
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
-const Stance$ = maker<Stance>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
-const Report$ = maker<Report>('quorate', 'at', 'heard', 'keeps', 'known')
-const Standing$ = maker<Word>('kind', 'ring', 'report')
+const SyncReport$ = maker<SyncReport>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
+const LegacyReport$ = maker<LegacyReport>('quorate', 'at', 'heard', 'keeps', 'known')
+const LegacySync$ = maker<ParentMessage>('kind', 'ring', 'report')
 const Greets$ = maker<BenchEvent>('kind', 'epoch')
 const PeerReceived$ = maker<PeerReceived>('kind', 'event')
 const Outbox$ = maker<BenchEvent>('kind', 'firstEpoch', 'acknowledged', 'changes')
@@ -319,18 +322,18 @@ const Refuses$ = maker<BenchEvent>('kind', 'epoch')
 const IsAhead$ = maker<BenchEvent>('kind', 'epoch', 'reached')
 const Departs$ = maker<BenchEvent>('kind')
 const Hello$ = maker<Hello>('kind', 'bond')
-const Down$ = maker<Down>('kind', 'place', 'payload', 'from', 'number')
+const Downstream$ = maker<Downstream>('kind', 'place', 'payload', 'from', 'number')
 const Relayed$ = maker<Relayed>('kind', 'place', 'payload', 'from', 'stamp')
-const Roster$ = maker<Roster>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
-const Mark$ = maker<Mark>('kind', 'place')
+const GroupSnapshot$ = maker<GroupSnapshot>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
+const Watermark$ = maker<Watermark>('kind', 'place')
 const Release$ = maker<Release>('kind')
-const Debt$ = maker<Debt>('born', 'settled', 'changes')
-const Owes$ = maker<Owes>('kind', 'debt')
+const OutboxState$ = maker<OutboxState>('born', 'settled', 'changes')
+const OutboxReport$ = maker<OutboxReport>('kind', 'debt')
 const Welcome$ = maker<Welcome>('kind', 'bond', 'life', 'last', 'own')
-const Saying$ = maker<Saying>('number', 'payload')
-const Up$ = maker<Up>('kind', 'saying')
-const Taken$ = maker<Taken>('kind', 'bond')
-const Ahead$ = maker<Ahead>('kind', 'bond', 'reached')
+const NumberedMessage$ = maker<NumberedMessage>('number', 'payload')
+const Upstream$ = maker<Upstream>('kind', 'saying')
+const SessionRefused$ = maker<SessionRefused>('kind', 'bond')
+const StaleEpoch$ = maker<StaleEpoch>('kind', 'bond', 'reached')
 const Leaving$ = maker<Leaving>('kind')
 const Looped$ = maker<Looped>('kind', 'body')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
@@ -353,13 +356,13 @@ export function ringId(seq: number): Ring {
   return Ring$({ rep: 1, seq })
 }
 
-export function pos(seq: number, index: number): Place {
-  return Place$({ ring: ringId(seq), index, part: null })
+export function pos(seq: number, index: number): SequenceNumber {
+  return SequenceNumber$({ ring: ringId(seq), index, part: null })
 }
 
 /** The id of a message from a satellite that the first claim has adopted. */
-export function messageNumber(number2: number): Stamp {
-  return Stamp$({ born: pos(1, 2), number: number2 })
+export function messageNumber(number2: number): MessageId {
+  return MessageId$({ born: pos(1, 2), number: number2 })
 }
 
 export function anyParent(satellites: List<NodeId>): SortedMap<NodeId, List<NodeId>> {
@@ -375,8 +378,8 @@ export function bytesTo(group: string, bytes: number): Payload {
 }
 
 /** The report of parent 2 when it has just started. */
-export function newcomer(): Stance {
-  return Stance$({
+export function newcomer(): SyncReport {
+  return SyncReport$({
     quorate: true,
     at: pos(0, 0),
     intact: false,
@@ -388,11 +391,17 @@ export function newcomer(): Stance {
   })
 }
 
-export function legacy(seq: number, at2: Place, quorate: boolean): Word {
-  return Standing$({
+export function legacy(seq: number, at2: SequenceNumber, quorate: boolean): ParentMessage {
+  return LegacySync$({
     kind: 'Standing',
     ring: ringId(seq),
-    report: Report$({ quorate, at: at2, heard: at2, keeps: emptySet<NodeId>(), known: emptyMap<NodeId, Reported>() }),
+    report: LegacyReport$({
+      quorate,
+      at: at2,
+      heard: at2,
+      keeps: emptySet<NodeId>(),
+      known: emptyMap<NodeId, LegacyEntry>(),
+    }),
   })
 }
 
@@ -432,16 +441,16 @@ function reactOfBenchPeer(name: string): Reaction<BenchPeerWork> {
     .with('start', () => () => {})
     .with('Transmit', () => (x, { body }) => onTransmit(x, body as Transmit))
     .with('Hello', () => (x, { body }) => onHello(x, body as Hello))
-    .with('Down', () => (x, { body }) => onDown(x, body as Down))
+    .with('Down', () => (x, { body }) => onDownstream(x, body as Downstream))
     .with('Relayed', () => (x, { body }) => onRelayed(x, body as Relayed))
-    .with('Roster', () => (x, { body }) => onRoster(x, body as Roster))
-    .with('Mark', () => (x, { body }) => onMark(x, body as Mark))
+    .with('Roster', () => (x, { body }) => onGroupSnapshot(x, body as GroupSnapshot))
+    .with('Mark', () => (x, { body }) => onWatermark(x, body as Watermark))
     .with('Release', () => x => onRelease(x))
-    .with('Owes', () => (x, { body }) => onOwes(x, body as Owes))
+    .with('Owes', () => (x, { body }) => onOutboxReport(x, body as OutboxReport))
     .with('Welcome', () => (x, { body }) => onWelcome(x, body as Welcome))
-    .with('Up', () => (x, { body }) => onUp(x, body as Up))
-    .with('Taken', () => (x, { body }) => onTaken(x, body as Taken))
-    .with('Ahead', () => (x, { body }) => onAhead(x, body as Ahead))
+    .with('Up', () => (x, { body }) => onUpstream(x, body as Upstream))
+    .with('Taken', () => (x, { body }) => onSessionRefused(x, body as SessionRefused))
+    .with('Ahead', () => (x, { body }) => onStaleEpoch(x, body as StaleEpoch))
     .with('Leaving', () => x => onLeaving(x))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -455,11 +464,11 @@ function onHello(x: BenchPeerWork, { bond: epoch }: Hello): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Greets$({ kind: 'Greets', epoch }) }))
   if (!x.asked(0, has(config.willing, self) && !state.greeted)) return x.refuse(0) // the scenario answers
   state.greeted = x.wrote(1, true)
-  transmit(x, Outbox$({ kind: 'Outbox', firstEpoch: epoch, acknowledged: 0, changes: List.of<Saying>() }))
+  transmit(x, Outbox$({ kind: 'Outbox', firstEpoch: epoch, acknowledged: 0, changes: List.of<NumberedMessage>() }))
   transmit(x, Welcomes$({ kind: 'Welcomes', epoch, incarnation: 1, last: null, processes: emptySet<GroupPid>() }))
 }
 
-function onDown(x: BenchPeerWork, m: Down): void {
+function onDownstream(x: BenchPeerWork, m: Downstream): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
     event: Forwards$({ kind: 'Forwards', sequence: m.place, payload: m.payload, sender: m.from, number: m.number }),
@@ -473,7 +482,7 @@ function onRelayed(x: BenchPeerWork, m: Relayed): void {
   }))
 }
 
-function onRoster(x: BenchPeerWork, m: Roster): void {
+function onGroupSnapshot(x: BenchPeerWork, m: GroupSnapshot): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
     event: Snapshot$({
@@ -486,7 +495,7 @@ function onRoster(x: BenchPeerWork, m: Roster): void {
   }))
 }
 
-function onMark(x: BenchPeerWork, { place: sequence }: Mark): void {
+function onWatermark(x: BenchPeerWork, { place: sequence }: Watermark): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Marks$({ kind: 'Marks', sequence }) }))
 }
 
@@ -494,7 +503,7 @@ function onRelease(x: BenchPeerWork): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Releases$({ kind: 'Releases' }) }))
 }
 
-function onOwes(x: BenchPeerWork, { debt: outbox }: Owes): void {
+function onOutboxReport(x: BenchPeerWork, { debt: outbox }: OutboxReport): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
     event: Outbox$({ kind: 'Outbox', firstEpoch: outbox.born, acknowledged: outbox.settled, changes: outbox.changes }),
@@ -508,18 +517,18 @@ function onWelcome(x: BenchPeerWork, m: Welcome): void {
   }))
 }
 
-function onUp(x: BenchPeerWork, { saying: numbered }: Up): void {
+function onUpstream(x: BenchPeerWork, { saying: numbered }: Upstream): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
     event: Submits$({ kind: 'Submits', number: numbered.number, payload: numbered.payload }),
   }))
 }
 
-function onTaken(x: BenchPeerWork, { bond: epoch }: Taken): void {
+function onSessionRefused(x: BenchPeerWork, { bond: epoch }: SessionRefused): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Refuses$({ kind: 'Refuses', epoch }) }))
 }
 
-function onAhead(x: BenchPeerWork, { bond: epoch, reached }: Ahead): void {
+function onStaleEpoch(x: BenchPeerWork, { bond: epoch, reached }: StaleEpoch): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: IsAhead$({ kind: 'IsAhead', epoch, reached }) }))
 }
 
@@ -534,14 +543,14 @@ function transmit(x: BenchPeerWork, event: BenchEvent): void {
     x.send(Hello$({ kind: 'Hello', bond: epoch }), 1)
   } else if (event.kind === 'Forwards') {
     const { sequence, payload, sender, number: number2 } = event
-    x.send(Down$({ kind: 'Down', place: sequence, payload, from: sender, number: number2 }), 1)
+    x.send(Downstream$({ kind: 'Down', place: sequence, payload, from: sender, number: number2 }), 1)
   } else if (event.kind === 'Relays') {
     const { sequence: sequence2, payload: payload2, sender: sender2, id } = event
     x.send(Relayed$({ kind: 'Relayed', place: sequence2, payload: payload2, from: sender2, stamp: id }), 1)
   } else if (event.kind === 'Snapshot') {
     const { sequence: at2, processes, deliveredUpTo: upTo, gap } = event
     x.send(
-      Roster$({
+      GroupSnapshot$({
         kind: 'Roster',
         place: at2,
         ring: at2.ring,
@@ -554,24 +563,24 @@ function transmit(x: BenchPeerWork, event: BenchEvent): void {
     )
   } else if (event.kind === 'Marks') {
     const { sequence: sequence3 } = event
-    x.send(Mark$({ kind: 'Mark', place: sequence3 }), 1)
+    x.send(Watermark$({ kind: 'Mark', place: sequence3 }), 1)
   } else if (event.kind === 'Releases') {
     x.send(Release$({ kind: 'Release' }), 1)
   } else if (event.kind === 'Outbox') {
     const { firstEpoch: epoch2, acknowledged, changes } = event
-    x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: epoch2, settled: acknowledged, changes }) }), 1)
+    x.send(OutboxReport$({ kind: 'Owes', debt: OutboxState$({ born: epoch2, settled: acknowledged, changes }) }), 1)
   } else if (event.kind === 'Welcomes') {
     const { epoch: epoch3, incarnation, last: last2, processes: processes2 } = event
     x.send(Welcome$({ kind: 'Welcome', bond: epoch3, life: incarnation, last: last2, own: processes2 }), 1)
   } else if (event.kind === 'Submits') {
     const { number: number3, payload: payload3 } = event
-    x.send(Up$({ kind: 'Up', saying: Saying$({ number: number3, payload: payload3 }) }), 1)
+    x.send(Upstream$({ kind: 'Up', saying: NumberedMessage$({ number: number3, payload: payload3 }) }), 1)
   } else if (event.kind === 'Refuses') {
     const { epoch: epoch4 } = event
-    x.send(Taken$({ kind: 'Taken', bond: epoch4 }), 1)
+    x.send(SessionRefused$({ kind: 'Taken', bond: epoch4 }), 1)
   } else if (event.kind === 'IsAhead') {
     const { epoch: epoch5, reached } = event
-    x.send(Ahead$({ kind: 'Ahead', bond: epoch5, reached }), 1)
+    x.send(StaleEpoch$({ kind: 'Ahead', bond: epoch5, reached }), 1)
   } else if (event.kind === 'Departs') {
     x.send(Leaving$({ kind: 'Leaving' }), 1)
   } else {
@@ -606,7 +615,18 @@ const rulesOfBenchPeer: Rules<BenchPeerConfig, BenchPeerState> = {
 export const BenchPeer: Machine<BenchPeerConfig, BenchPeerState, {
   hears: Transmit,
   emits: PeerReceived,
-  messages: Hello | Down | Relayed | Roster | Mark | Release | Owes | Welcome | Up | Taken | Ahead | Leaving,
+  messages: Hello
+    | Downstream
+    | Relayed
+    | GroupSnapshot
+    | Watermark
+    | Release
+    | OutboxReport
+    | Welcome
+    | Upstream
+    | SessionRefused
+    | StaleEpoch
+    | Leaving,
 }> = {
   kind: 'machine',
   name: 'BenchPeer',
@@ -618,31 +638,31 @@ export const BenchPeer: Machine<BenchPeerConfig, BenchPeerState, {
   timers: [],
   receives: [
     HelloShape,
-    DownShape,
+    DownstreamShape,
     RelayedShape,
-    RosterShape,
-    MarkShape,
+    GroupSnapshotShape,
+    WatermarkShape,
     ReleaseShape,
-    OwesShape,
+    OutboxReportShape,
     WelcomeShape,
-    UpShape,
-    TakenShape,
-    AheadShape,
+    UpstreamShape,
+    SessionRefusedShape,
+    StaleEpochShape,
     LeavingShape,
   ],
   hears: [TransmitShape],
   sends: [
     HelloShape,
-    DownShape,
+    DownstreamShape,
     RelayedShape,
-    RosterShape,
-    MarkShape,
+    GroupSnapshotShape,
+    WatermarkShape,
     ReleaseShape,
-    OwesShape,
+    OutboxReportShape,
     WelcomeShape,
-    UpShape,
-    TakenShape,
-    AheadShape,
+    UpstreamShape,
+    SessionRefusedShape,
+    StaleEpochShape,
     LeavingShape,
   ],
   emits: [PeerReceivedShape],
@@ -880,7 +900,7 @@ function reactOfTranscript(name: string): Reaction<TranscriptWork> {
     .with('start', () => () => {})
     .with('PeriodEnds', () => (x, { at }) => onPeriodEnds(x, at))
     .with('PeerReceived', () => (x, { body, at }) => onPeerReceived(x, body as PeerReceived, at))
-    .with('Tell', () => (x, { body, at }) => onTell(x, body as Tell, at))
+    .with('Tell', () => (x, { body, at }) => onParentMulticast(x, body as ParentMulticast, at))
     .with('Deliver', () => (x, { body, at }) => onDeliver(x, body as Deliver, at))
     .with('SatellitesSteered', () => (x, { body, at }) => onSatellitesSteered(x, body as SatellitesSteered, at))
     .with('Adopted', () => (x, { body, at }) => onAdopted(x, body as Adopted, at))
@@ -914,7 +934,7 @@ function onPeerReceived(x: TranscriptWork, { event }: PeerReceived, node: NodeId
   note(x, node, event)
 }
 
-function onTell(x: TranscriptWork, { word: content }: Tell, node: NodeId): void {
+function onParentMulticast(x: TranscriptWork, { word: content }: ParentMulticast, node: NodeId): void {
   if (content.kind === 'Brings') {
     const { round: round2 } = content
     note(x, node, Summarises$({ kind: 'Summarises', round: round2 }))
@@ -1073,7 +1093,7 @@ export const Transcript: Machine<TranscriptConfig, TranscriptState> = {
   hears: [
     PeriodEndsShape,
     PeerReceivedShape,
-    TellShape,
+    ParentMulticastShape,
     DeliverShape,
     SatellitesSteeredShape,
     AdoptedShape,

@@ -1,16 +1,16 @@
 // Written by `npm run gen` from spec/satellite/models/deep.mu. Do not edit.
 
 import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
-import type { Steering } from '../../satellite/satellite.ts'
+import type { SatelliteCommand } from '../../satellite/satellite.ts'
 
 /** A model for steered walks, with more faults and commands than a search can cover. */
 
-const MoveSatellite$ = maker<Steering>('kind', 'satellite', 'parent')
-const DrainParent$ = maker<Steering>('kind', 'parent')
-const Rebalance$ = maker<Steering>('kind')
+const MoveSatellite$ = maker<SatelliteCommand>('kind', 'satellite', 'parent')
+const DrainParent$ = maker<SatelliteCommand>('kind', 'parent')
+const Rebalance$ = maker<SatelliteCommand>('kind')
 
-export function commands(): SortedSet<Steering> {
-  return setOf<Steering>(
+export function commands(): SortedSet<SatelliteCommand> {
+  return setOf<SatelliteCommand>(
     [
       MoveSatellite$({ kind: 'MoveSatellite', satellite: 4, parent: 3 }),
       DrainParent$({ kind: 'DrainParent', parent: 1 }),

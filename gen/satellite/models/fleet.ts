@@ -22,18 +22,18 @@ import { $hashes } from '../../hashes.ts'
 import {
   type Detached,
   DetachedShape,
+  type NumberedMessage,
   type ParentLeft,
   ParentLeftShape,
   type Release,
   ReleaseShape,
+  type SatelliteCommand,
   type SatellitesReloaded,
   SatellitesReloadedShape,
-  type Saying,
   type SteerSatellites,
   SteerSatellitesShape,
-  type Steering,
-  type Up,
-  UpShape,
+  type Upstream,
+  UpstreamShape,
 } from '../../satellite/satellite.ts'
 import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payload } from '../../totem/types.ts'
 
@@ -76,16 +76,16 @@ export const AskReloadShape: RecordShape = {
 
 export const IntrudeShape: RecordShape = { kind: 'record', name: 'Intrude', tag: true, fields: [] }
 
-const MoveSatellite$ = maker<Steering>('kind', 'satellite', 'parent')
+const MoveSatellite$ = maker<SatelliteCommand>('kind', 'satellite', 'parent')
 const SteerSatellites$ = maker<SteerSatellites>('kind', 'request', 'steering')
-const DrainParent$ = maker<Steering>('kind', 'parent')
-const Rebalance$ = maker<Steering>('kind')
+const DrainParent$ = maker<SatelliteCommand>('kind', 'parent')
+const Rebalance$ = maker<SatelliteCommand>('kind')
 const SatellitesReloaded$ = maker<SatellitesReloaded>('kind', 'satellites')
 const ProcJoin$ = maker<Payload>('kind', 'group', 'pid')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Note$ = maker<Payload>('kind', 'id')
-const Saying$ = maker<Saying>('number', 'payload')
-const Up$ = maker<Up>('kind', 'saying')
+const NumberedMessage$ = maker<NumberedMessage>('number', 'payload')
+const Upstream$ = maker<Upstream>('kind', 'saying')
 const Release$ = maker<Release>('kind')
 
 export interface SatelliteOperatorConfig {}
@@ -300,7 +300,7 @@ function reactOfSatelliteStranger(name: string): Reaction<SatelliteStrangerWork>
 }
 
 function onIntrude(x: SatelliteStrangerWork): void {
-  x.send(Up$({ kind: 'Up', saying: Saying$({ number: 2, payload: Note$({ kind: 'Note', id: 9 }) }) }), 1)
+  x.send(Upstream$({ kind: 'Up', saying: NumberedMessage$({ number: 2, payload: Note$({ kind: 'Note', id: 9 }) }) }), 1)
   x.send(Release$({ kind: 'Release' }), 3)
 }
 
@@ -323,7 +323,7 @@ const rulesOfSatelliteStranger: Rules<SatelliteStrangerConfig, SatelliteStranger
 export const SatelliteStranger: Machine<SatelliteStrangerConfig, SatelliteStrangerState, {
   hears: Intrude,
   emits: never,
-  messages: Up | Release,
+  messages: Upstream | Release,
 }> = {
   kind: 'machine',
   name: 'SatelliteStranger',
@@ -335,7 +335,7 @@ export const SatelliteStranger: Machine<SatelliteStrangerConfig, SatelliteStrang
   timers: [],
   receives: [],
   hears: [IntrudeShape],
-  sends: [UpShape, ReleaseShape],
+  sends: [UpstreamShape, ReleaseShape],
   emits: [],
   sites: sitesOfSatelliteStranger,
   rules: rulesOfSatelliteStranger,

@@ -22,8 +22,8 @@ import { $hashes } from '../../hashes.ts'
 import {
   type Hello,
   HelloShape,
-  type Place,
-  PlaceShape,
+  type SequenceNumber,
+  SequenceNumberShape,
   type Welcome,
   WelcomeShape,
 } from '../../satellite/satellite.ts'
@@ -54,8 +54,8 @@ const Hello$ = maker<Hello>('kind', 'bond')
 export interface OldSessionsConfig {}
 
 export interface OldSessionsState {
-  readonly epochs: SortedSet<Place>
-  readonly repeated: Place | null
+  readonly epochs: SortedSet<SequenceNumber>
+  readonly repeated: SequenceNumber | null
   readonly armed: SortedSet<Named>
 }
 
@@ -66,7 +66,7 @@ type OldSessionsWork = Work<OldSessionsConfig, OldSessionsState>
 /** The state before `start`. */
 function fresh(): OldSessionsState {
   return {
-    epochs: emptySet<Place>(),
+    epochs: emptySet<SequenceNumber>(),
     repeated: null,
     armed: emptySet(),
   }
@@ -92,13 +92,13 @@ function react(name: string): Reaction<OldSessionsWork> {
 
 function onWelcome(x: OldSessionsWork, { bond: epoch }: Welcome): void {
   const { state } = x
-  state.epochs = x.wrote(0, union(state.epochs, setOf<Place>([epoch])))
+  state.epochs = x.wrote(0, union(state.epochs, setOf<SequenceNumber>([epoch])))
 }
 
 function onRepeatHello(x: OldSessionsWork, { satellite }: RepeatHello): void {
   const { state } = x
   if (!x.asked(1, size(state.epochs) !== 0)) return x.refuse(1) // this parent has had no session
-  state.repeated = x.wrote(2, $oneOf(setOf<Place | null>(state.epochs.items.map(epoch => epoch)), '25:17'))
+  state.repeated = x.wrote(2, $oneOf(setOf<SequenceNumber | null>(state.epochs.items.map(epoch => epoch)), '25:17'))
   const epoch2 = state.repeated
   if (epoch2 !== null) {
     x.send(Hello$({ kind: 'Hello', bond: epoch2 }), satellite)
@@ -119,8 +119,8 @@ const sites: readonly Site[] = [
 
 const rules: Rules<OldSessionsConfig, OldSessionsState> = {
   state: [
-    { name: 'epochs', shape: { kind: 'set', of: PlaceShape }, durable: true },
-    { name: 'repeated', shape: { kind: 'option', of: PlaceShape }, durable: false },
+    { name: 'epochs', shape: { kind: 'set', of: SequenceNumberShape }, durable: true },
+    { name: 'repeated', shape: { kind: 'option', of: SequenceNumberShape }, durable: false },
   ],
   fresh,
   react,

@@ -17,20 +17,20 @@ import {
 import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
-import { type Tell, TellShape, type Word } from '../../satellite/messages.ts'
+import { type ParentMessage, type ParentMulticast, ParentMulticastShape } from '../../satellite/messages.ts'
 import { newcomer, ringId } from '../../satellite/models/bench.ts'
 
 /** Models of one parent whose satellites never answer. */
 
 const file = 'spec/satellite/models/lone-parent.mu'
 
-const Brings$ = maker<Word>('kind', 'ring', 'round', 'stance')
+const SyncSummary$ = maker<ParentMessage>('kind', 'ring', 'round', 'stance')
 
-export function staleReports(): SortedSet<Word> {
-  return setOf<Word>(
+export function staleReports(): SortedSet<ParentMessage> {
+  return setOf<ParentMessage>(
     [
-      Brings$({ kind: 'Brings', ring: ringId(0), round: 0, stance: newcomer() }),
-      Brings$({ kind: 'Brings', ring: ringId(1), round: 7, stance: newcomer() }),
+      SyncSummary$({ kind: 'Brings', ring: ringId(0), round: 0, stance: newcomer() }),
+      SyncSummary$({ kind: 'Brings', ring: ringId(1), round: 7, stance: newcomer() }),
     ],
   )
 }
@@ -63,11 +63,11 @@ function copy(state: UsefulRetriesState): Open<UsefulRetriesState> {
 function react(name: string): Reaction<UsefulRetriesWork> {
   return match<string, Reaction<UsefulRetriesWork>>(name)
     .with('start', () => () => {})
-    .with('Tell', () => (x, { body, at }) => onTell(x, body as Tell, at))
+    .with('Tell', () => (x, { body, at }) => onParentMulticast(x, body as ParentMulticast, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onTell(x: UsefulRetriesWork, { word: content }: Tell, node: NodeId): void {
+function onParentMulticast(x: UsefulRetriesWork, { word: content }: ParentMulticast, node: NodeId): void {
   if (content.kind === 'Retry') {
     const { satellites } = content
     x.assert(0, 'retriesSome', size(satellites) !== 0)
@@ -102,7 +102,7 @@ export const UsefulRetries: Machine<UsefulRetriesConfig, UsefulRetriesState> = {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [TellShape],
+  hears: [ParentMulticastShape],
   sends: [],
   emits: [],
   sites,

@@ -38,7 +38,14 @@ import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
-import { type Tell, TellShape, type Told, ToldShape, type Word, WordShape } from '../../satellite/messages.ts'
+import {
+  type ParentDeliver,
+  ParentDeliverShape,
+  type ParentMessage,
+  ParentMessageShape,
+  type ParentMulticast,
+  ParentMulticastShape,
+} from '../../satellite/messages.ts'
 import {
   type Attached,
   AttachedShape,
@@ -46,12 +53,12 @@ import {
   LostShape,
   type Missed,
   MissedShape,
-  type Place,
-  PlaceShape,
   type QuorumForwarded,
   QuorumForwardedShape,
   type Reached,
   ReachedShape,
+  type SequenceNumber,
+  SequenceNumberShape,
 } from '../../satellite/satellite.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import {
@@ -84,7 +91,7 @@ const { int, min, valueAt } = partialOps(file)
 
 /** The content of a multicast: a message between parents, or a payload from a process on a parent. */
 export type Load =
-  | Rec & { readonly kind: 'Words'; readonly word: Word }
+  | Rec & { readonly kind: 'Words'; readonly word: ParentMessage }
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
 
 /** To the sequencer: a multicast on this ring. */
@@ -105,10 +112,10 @@ export type Formed = Rec & {
 }
 
 /** A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed. */
-export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
+export type IsolateParent = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
 /** A process on the node multicasts a `Note`. */
-export type Speak = Rec & { readonly kind: 'Speak' }
+export type SendNote = Rec & { readonly kind: 'Speak' }
 
 /** The partitions merge into one ring. */
 export type Reunite = Rec & { readonly kind: 'Reunite' }
@@ -117,13 +124,13 @@ export type Reunite = Rec & { readonly kind: 'Reunite' }
 export type Straggle = Rec & { readonly kind: 'Straggle' }
 
 /** Identifies a note by its sender and number. */
-export type Remark = Rec & { readonly from: NodeId; readonly id: number }
+export type NoteId = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
   kind: 'enum',
   name: 'Load',
   cases: [
-    { name: 'Words', fields: [{ name: 'word', shape: WordShape }] },
+    { name: 'Words', source: 'BetweenParents', fields: [{ name: 'word', shape: ParentMessageShape }] },
     { name: 'Plain', fields: [{ name: 'payload', shape: PayloadShape }] },
   ],
 }
@@ -155,22 +162,24 @@ export const FormedShape: RecordShape = {
   ],
 }
 
-export const PartShape: RecordShape = {
+export const IsolateParentShape: RecordShape = {
   kind: 'record',
   name: 'Part',
+  source: 'IsolateParent',
   tag: true,
   fields: [{ name: 'alone', shape: { kind: 'node' } }],
 }
 
-export const SpeakShape: RecordShape = { kind: 'record', name: 'Speak', tag: true, fields: [] }
+export const SendNoteShape: RecordShape = { kind: 'record', name: 'Speak', source: 'SendNote', tag: true, fields: [] }
 
 export const ReuniteShape: RecordShape = { kind: 'record', name: 'Reunite', tag: true, fields: [] }
 
 export const StraggleShape: RecordShape = { kind: 'record', name: 'Straggle', tag: true, fields: [] }
 
-export const RemarkShape: RecordShape = {
+export const NoteIdShape: RecordShape = {
   kind: 'record',
   name: 'Remark',
+  source: 'NoteId',
   tag: false,
   fields: [{ name: 'from', shape: { kind: 'node' } }, { name: 'id', shape: { kind: 'int' } }],
 }
@@ -179,22 +188,22 @@ const Ordered$ = maker<Ordered>('kind', 'load', 'from')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Formed$ = maker<Formed>('kind', 'ring', 'along', 'members')
 const Rejoin$ = maker<Rejoin>('kind')
-const Words$ = maker<Load>('kind', 'word')
+const BetweenParents$ = maker<Load>('kind', 'word')
 const Carry$ = maker<Carry>('kind', 'ring', 'load')
 const Plain$ = maker<Load>('kind', 'payload')
-const Told$ = maker<Told>('kind', 'word', 'from')
+const ParentDeliver$ = maker<ParentDeliver>('kind', 'word', 'from')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
 const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
-const Claim$ = maker<Word>('kind', 'satellites')
+const Claim$ = maker<ParentMessage>('kind', 'satellites')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Straggling$ = maker<Straggling>('kind', 'now')
 const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
-const Remark$ = maker<Remark>('from', 'id')
+const NoteId$ = maker<NoteId>('from', 'id')
 
-export function comesLater(old: Place | null, new2: Place): boolean {
+export function comesLater(old: SequenceNumber | null, new2: SequenceNumber): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq ||
     old.ring.seq === new2.ring.seq && old.ring.rep < new2.ring.rep ||
@@ -204,13 +213,13 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 /**
  * Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
  */
-export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
+export function follows(all: List<NoteId>, one: NoteId | null, next: NoteId): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-export function sentBy(n: NodeId, all: List<Remark>): List<Remark> {
-  return new List<Remark>(all.items.filter(x2 => x2.from === n))
+export function sentBy(n: NodeId, all: List<NoteId>): List<NoteId> {
+  return new List<NoteId>(all.items.filter(x2 => x2.from === n))
 }
 
 export interface OrderConfig {
@@ -255,7 +264,7 @@ function reactOfOrder(name: string): Reaction<OrderWork> {
   return match<string, Reaction<OrderWork>>(name)
     .with('start', () => x => onStart(x))
     .with('Lost', () => (x, { body }) => onLost(x, body as Lost))
-    .with('Part', () => (x, { body }) => onPart(x, body as Part))
+    .with('Part', () => (x, { body }) => onIsolateParent(x, body as IsolateParent))
     .with('Reunite', () => x => onReunite(x))
     .with('Rejoin', () => (x, { from }) => onRejoin(x, from))
     .with('Carry', () => (x, { body, from }) => onCarry(x, body as Carry, from))
@@ -282,7 +291,7 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   }
 }
 
-function onPart(x: OrderWork, { alone }: Part): void {
+function onIsolateParent(x: OrderWork, { alone }: IsolateParent): void {
   const { state } = x
   if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is no other parent
   form(x, without(keysOf(state.rings), setOf<NodeId>([alone])))
@@ -375,7 +384,7 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
 
 /** The sequencer, which forms the rings and orders their messages. */
 export const Order: Machine<OrderConfig, OrderState, {
-  hears: Lost | Part | Reunite,
+  hears: Lost | IsolateParent | Reunite,
   emits: never,
   messages: Rejoin | Carry | Formed | Ordered,
 }> = {
@@ -388,7 +397,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   state: rulesOfOrder.state,
   timers: [],
   receives: [RejoinShape, CarryShape],
-  hears: [LostShape, PartShape, ReuniteShape],
+  hears: [LostShape, IsolateParentShape, ReuniteShape],
   sends: [FormedShape, OrderedShape],
   emits: [],
   sites: sitesOfOrder,
@@ -441,7 +450,7 @@ function copyOfOrderPort(state: OrderPortState): Open<OrderPortState> {
 function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
   return match<string, Reaction<OrderPortWork>>(name)
     .with('start', () => x => onStartOfOrderPort(x))
-    .with('Tell', () => (x, { body }) => onTell(x, body as Tell))
+    .with('Tell', () => (x, { body }) => onParentMulticast(x, body as ParentMulticast))
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
@@ -457,9 +466,12 @@ function onStartOfOrderPort(x: OrderPortWork): void {
   state.started = x.wrote(1, config.rejoins)
 }
 
-function onTell(x: OrderPortWork, { word: content }: Tell): void {
+function onParentMulticast(x: OrderPortWork, { word: content }: ParentMulticast): void {
   const { config, state } = x
-  x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word: content }) }), config.order)
+  x.send(
+    Carry$({ kind: 'Carry', ring: state.current, load: BetweenParents$({ kind: 'Words', word: content }) }),
+    config.order,
+  )
 }
 
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
@@ -470,7 +482,7 @@ function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word: content } = load
-    x.emit(Told$({ kind: 'Told', word: content, from: from2 }))
+    x.emit(ParentDeliver$({ kind: 'Told', word: content, from: from2 }))
   } else {
     const { payload } = load
     x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
@@ -483,7 +495,11 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   x.emit(Transitional$({ kind: 'Transitional', ring, members: along }))
   x.emit(Regular$({ kind: 'Regular', ring, members }))
   if (x.asked(3, has(config.stragglers, self))) {
-    x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+    x.emit(ParentDeliver$({
+      kind: 'Told',
+      word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }),
+      from: self,
+    }))
   }
   const votes = size(members) + size(intersect(members, config.heavy))
   x.emit(QuorumChanged$({
@@ -496,14 +512,18 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
-    x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+    x.emit(ParentDeliver$({
+      kind: 'Told',
+      word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }),
+      from: self,
+    }))
   }
 }
 
 function onStraggle(x: OrderPortWork): void {
   const { self } = x
   x.emit(Straggling$({ kind: 'Straggling', now: true }))
-  x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+  x.emit(ParentDeliver$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
   x.emit(Deliver$({ kind: 'Deliver', payload: Note$({ kind: 'Note', id: 0 }), from: self }))
   x.emit(Straggling$({ kind: 'Straggling', now: false }))
 }
@@ -544,8 +564,8 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
 
 /** A parent's interface to the sequencer. It emits the signals of Totem and votequorum. */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
-  hears: Tell | Multicast | Straggle,
-  emits: Told | Deliver | Transitional | Regular | QuorumChanged | SyncDone | Straggling,
+  hears: ParentMulticast | Multicast | Straggle,
+  emits: ParentDeliver | Deliver | Transitional | Regular | QuorumChanged | SyncDone | Straggling,
   messages: Ordered | Formed | Rejoin | Carry,
 }> = {
   kind: 'machine',
@@ -557,9 +577,17 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   state: rulesOfOrderPort.state,
   timers: [],
   receives: [OrderedShape, FormedShape],
-  hears: [TellShape, MulticastShape, StraggleShape],
+  hears: [ParentMulticastShape, MulticastShape, StraggleShape],
   sends: [RejoinShape, CarryShape],
-  emits: [ToldShape, DeliverShape, TransitionalShape, RegularShape, QuorumChangedShape, SyncDoneShape, StragglingShape],
+  emits: [
+    ParentDeliverShape,
+    DeliverShape,
+    TransitionalShape,
+    RegularShape,
+    QuorumChangedShape,
+    SyncDoneShape,
+    StragglingShape,
+  ],
   sites: sitesOfOrderPort,
   rules: rulesOfOrderPort,
   configure: (self, given) => configure(settingsOfOrderPort, self, given),
@@ -599,11 +627,11 @@ function copyOfSatelliteTalker(state: SatelliteTalkerState): Open<SatelliteTalke
 function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
   return match<string, Reaction<SatelliteTalkerWork>>(name)
     .with('start', () => () => {})
-    .with('Speak', () => x => onSpeak(x))
+    .with('Speak', () => x => onSendNote(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onSpeak(x: SatelliteTalkerWork): void {
+function onSendNote(x: SatelliteTalkerWork): void {
   const { state } = x
   state.said = x.wrote(0, int(state.said + 1, '150:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
@@ -630,7 +658,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
 
 /** A process that multicasts notes with increasing numbers, also across restarts. */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
-  hears: Speak,
+  hears: SendNote,
   emits: Multicast,
   messages: never,
 }> = {
@@ -643,7 +671,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   state: rulesOfSatelliteTalker.state,
   timers: [],
   receives: [],
-  hears: [SpeakShape],
+  hears: [SendNoteShape],
   sends: [],
   emits: [MulticastShape],
   sites: sitesOfSatelliteTalker,
@@ -657,8 +685,8 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
 export interface BondsConfig {}
 
 export interface BondsState {
-  readonly bonds: SortedMap<NodeId, Place>
-  readonly reached: SortedMap<NodeId, Place>
+  readonly bonds: SortedMap<NodeId, SequenceNumber>
+  readonly reached: SortedMap<NodeId, SequenceNumber>
   readonly armed: SortedSet<Named>
 }
 
@@ -669,8 +697,8 @@ type BondsWork = Work<BondsConfig, BondsState>
 /** The state before `start`. */
 function freshOfBonds(): BondsState {
   return {
-    bonds: emptyMap<NodeId, Place>(),
-    reached: emptyMap<NodeId, Place>(),
+    bonds: emptyMap<NodeId, SequenceNumber>(),
+    reached: emptyMap<NodeId, SequenceNumber>(),
     armed: emptySet(),
   }
 }
@@ -734,8 +762,8 @@ const sitesOfBonds: readonly Site[] = [
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
   state: [
-    { name: 'bonds', shape: { kind: 'map', key: { kind: 'node' }, of: PlaceShape }, durable: false },
-    { name: 'reached', shape: { kind: 'map', key: { kind: 'node' }, of: PlaceShape }, durable: false },
+    { name: 'bonds', shape: { kind: 'map', key: { kind: 'node' }, of: SequenceNumberShape }, durable: false },
+    { name: 'reached', shape: { kind: 'map', key: { kind: 'node' }, of: SequenceNumberShape }, durable: false },
   ],
   fresh: freshOfBonds,
   react: reactOfBonds,
@@ -870,7 +898,7 @@ export interface BeyondConfig {}
 
 export interface BeyondState {
   /** The notes that each node has delivered, oldest first. */
-  readonly heard: SortedMap<NodeId, List<Remark>>
+  readonly heard: SortedMap<NodeId, List<NoteId>>
   readonly satellites: SortedSet<NodeId>
   /**
    * `missing` has the satellites that were notified of a gap. `unsure` has the nodes that have delivered no note since a gap or a
@@ -888,7 +916,7 @@ type BeyondWork = Work<BeyondConfig, BeyondState>
 /** The state before `start`. */
 function freshOfBeyond(): BeyondState {
   return {
-    heard: emptyMap<NodeId, List<Remark>>(),
+    heard: emptyMap<NodeId, List<NoteId>>(),
     satellites: emptySet<NodeId>(),
     missing: emptySet<NodeId>(),
     unsure: emptySet<NodeId>(),
@@ -942,8 +970,8 @@ function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeI
   if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
   if (payload.kind === 'Note') {
     const { id } = payload
-    const now = Remark$({ from: from2, id })
-    const mine = get(state.heard, node) ?? List.of<Remark>()
+    const now = NoteId$({ from: from2, id })
+    const mine = get(state.heard, node) ?? List.of<NoteId>()
     x.assert(7, 'once', !has(toSet(mine), now))
     x.assert(8, 'inOrder', toSet(mine).items.every(x2 => !(x2.from === from2) || x2.id < id))
     x.assert(
@@ -983,7 +1011,7 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   state: [
     {
       name: 'heard',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: RemarkShape } },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: NoteIdShape } },
       durable: false,
     },
     { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -1091,3 +1119,11 @@ export const Whole: Machine<WholeConfig, WholeState> = {
   step: (context, state, input, watch) => takeStep(rulesOfWhole, context, state, input, watch),
   quick: quickStep(rulesOfWhole, copyOfWhole),
 }
+
+// The serialised names, for programs that import them.
+export type Part = IsolateParent
+export const PartShape = IsolateParentShape
+export type Speak = SendNote
+export const SpeakShape = SendNoteShape
+export type Remark = NoteId
+export const RemarkShape = NoteIdShape

@@ -96,14 +96,14 @@ import {
   SettingsReloadedShape,
 } from '../../ticket/members/signals.ts'
 import {
+  type CandidacyChanged,
+  CandidacyChangedShape,
   type Elected,
   ElectedShape,
   type Heartbeat,
   HeartbeatShape,
   type MyIndex,
   MyIndexShape,
-  type Standing,
-  StandingShape,
 } from '../../ticket/messages.ts'
 
 /**
@@ -260,7 +260,7 @@ function react(name: string): Reaction<RegistryMembersWork> {
     .with('MemberStarted', () => (x, { body }) => onMemberStarted(x, body as MemberStarted))
     .with('SettingsReloaded', () => (x, { body }) => onSettingsReloaded(x, body as SettingsReloaded))
     .with('AgreementStored', () => (x, { body }) => onAgreementStored(x, body as AgreementStored))
-    .with('Standing', () => (x, { body }) => onStanding(x, body as Standing))
+    .with('Standing', () => (x, { body }) => onCandidacyChanged(x, body as CandidacyChanged))
     .with('Elected', () => x => onElected(x))
     .with('ForceMembers', () => x => onForceMembers(x))
     .with('LeaseChecked', () => (x, { body }) => onLeaseChecked(x, body as LeaseChecked))
@@ -308,7 +308,7 @@ function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: Agreem
   review(x)
 }
 
-function onStanding(x: RegistryMembersWork, { principal }: Standing): void {
+function onCandidacyChanged(x: RegistryMembersWork, { principal }: CandidacyChanged): void {
   const { state } = x
   if (!x.asked(51, principal !== state.actsForSite)) return x.refuse(51) // nothing has changed
   state.actsForSite = x.wrote(52, principal)
@@ -925,7 +925,7 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
 }
 
 export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersState, {
-  hears: MemberStarted | SettingsReloaded | AgreementStored | Standing | Elected | ForceMembers | LeaseChecked,
+  hears: MemberStarted | SettingsReloaded | AgreementStored | CandidacyChanged | Elected | ForceMembers | LeaseChecked,
   emits: CheckLease | ContactsChanged | MembersForced | ElectorateChanged,
   messages: AskStatement | MemberStatement | MyIndex | Heartbeat,
 }> = {
@@ -942,7 +942,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
     MemberStartedShape,
     SettingsReloadedShape,
     AgreementStoredShape,
-    StandingShape,
+    CandidacyChangedShape,
     ElectedShape,
     ForceMembersShape,
     LeaseCheckedShape,

@@ -22,14 +22,14 @@ import { $hashes } from '../../hashes.ts'
 import type { Bid } from '../../ticket/bids.ts'
 import { type HandlerEnded, HandlerEndedShape, type RunHandler, RunHandlerShape } from '../../ticket/candidacy.ts'
 import {
+  type CandidacyChanged,
+  CandidacyChangedShape,
   type Elected,
   ElectedShape,
   type GrantTicket,
   GrantTicketShape,
   type RevokeCompleted,
   RevokeCompletedShape,
-  type Standing,
-  StandingShape,
   type WriteTicket,
   WriteTicketShape,
 } from '../../ticket/messages.ts'
@@ -109,7 +109,7 @@ function reactOfOwnership(name: string): Reaction<OwnershipWork> {
   return match<string, Reaction<OwnershipWork>>(name)
     .with('start', () => () => {})
     .with('Elected', () => (x, { body, at }) => onElected(x, body as Elected, at))
-    .with('Standing', () => (x, { body, at }) => onStanding(x, body as Standing, at))
+    .with('Standing', () => (x, { body, at }) => onCandidacyChanged(x, body as CandidacyChanged, at))
     .with('WriteTicket', () => (x, { body, at }) => onWriteTicket(x, body as WriteTicket, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('RevokeCompleted', () => (x, { at }) => onRevokeCompleted(x, at))
@@ -128,7 +128,7 @@ function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): v
   )
 }
 
-function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void {
+function onCandidacyChanged(x: OwnershipWork, { willing }: CandidacyChanged, node: NodeId): void {
   const { state } = x
   state.unwilling = x.wrote(
     4,
@@ -207,7 +207,7 @@ export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   receives: [],
   hears: [
     ElectedShape,
-    StandingShape,
+    CandidacyChangedShape,
     WriteTicketShape,
     RevokeCompletedShape,
     GrantTicketShape,

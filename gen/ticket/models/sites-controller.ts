@@ -18,12 +18,12 @@ import {
 import { type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
-  type Answer,
-  AnswerShape,
-  type Ask,
-  AskShape,
-  type Order,
-  OrderShape,
+  type ClusterRequest,
+  ClusterRequestShape,
+  type RequestAnswered,
+  RequestAnsweredShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type TicketStopped,
   TicketStoppedShape,
 } from '../../cluster/messages.ts'
@@ -36,7 +36,7 @@ import { type CibStopped, CibStoppedShape, type CibWrite, CibWriteShape } from '
 const file = 'spec/ticket/models/sites-controller.mu'
 const { int } = partialOps(file)
 
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 const CibStopped$ = maker<CibStopped>('kind', 'call', 'stopped')
 
 export interface TicketRequestsConfig {}
@@ -45,7 +45,7 @@ export interface TicketRequestsState {
   readonly requests: number
   /** The call that waits for its order, and that order. */
   readonly call: number
-  readonly order: Order | null
+  readonly order: ClusterRequest | null
   readonly vacant: boolean
   readonly armed: SortedSet<Named>
 }
@@ -82,7 +82,7 @@ function react(name: string): Reaction<TicketRequestsWork> {
     .with('start', () => () => {})
     .with('CibWrite', () => (x, { body, from }) => onCibWrite(x, body as CibWrite, from))
     .with('TicketStopped', () => x => onTicketStopped(x))
-    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('Answer', () => (x, { body }) => onRequestAnswered(x, body as RequestAnswered))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -95,7 +95,7 @@ function onCibWrite(x: TicketRequestsWork, { wish, validFor, call: theirs }: Cib
   if (x.asked(3, entryAfter(next) === false)) {
     state.vacant = x.wrote(4, false)
   }
-  x.emit(Ask$({ kind: 'Ask', id: state.requests, order: next }))
+  x.emit(SubmitRequest$({ kind: 'Ask', id: state.requests, order: next }))
 }
 
 function onTicketStopped(x: TicketRequestsWork): void {
@@ -103,7 +103,7 @@ function onTicketStopped(x: TicketRequestsWork): void {
   state.vacant = x.wrote(5, true)
 }
 
-function onAnswer(x: TicketRequestsWork, { id, done: done2 }: Answer): void {
+function onRequestAnswered(x: TicketRequestsWork, { id, done: done2 }: RequestAnswered): void {
   const { state } = x
   if (!x.asked(6, state.order !== null)) return x.refuse(6) // the member times out
   const it = state.order
@@ -136,7 +136,7 @@ const rules: Rules<TicketRequestsConfig, TicketRequestsState> = {
   state: [
     { name: 'requests', shape: { kind: 'int' }, durable: false },
     { name: 'call', shape: { kind: 'int' }, durable: false },
-    { name: 'order', shape: { kind: 'option', of: OrderShape }, durable: false },
+    { name: 'order', shape: { kind: 'option', of: ClusterRequestShape }, durable: false },
     { name: 'vacant', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -146,8 +146,8 @@ const rules: Rules<TicketRequestsConfig, TicketRequestsState> = {
 
 /** The request `resources-ticket` on a node's control socket. */
 export const TicketRequests: Machine<TicketRequestsConfig, TicketRequestsState, {
-  hears: TicketStopped | Answer,
-  emits: Ask,
+  hears: TicketStopped | RequestAnswered,
+  emits: SubmitRequest,
   messages: CibWrite | CibStopped,
 }> = {
   kind: 'machine',
@@ -159,9 +159,9 @@ export const TicketRequests: Machine<TicketRequestsConfig, TicketRequestsState, 
   state: rules.state,
   timers: [],
   receives: [CibWriteShape],
-  hears: [TicketStoppedShape, AnswerShape],
+  hears: [TicketStoppedShape, RequestAnsweredShape],
   sends: [CibStoppedShape],
-  emits: [AskShape],
+  emits: [SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

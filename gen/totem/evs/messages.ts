@@ -5,7 +5,7 @@ import { first } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet } from '../../../src/core/value.ts'
-import { type Mcasted, McastedShape, type Ring, RingShape } from '../../totem/types.ts'
+import { type Ring, RingShape, type SequencedMessage, SequencedMessageShape } from '../../totem/types.ts'
 
 /**
  * The messages of the Totem single-ring protocol, and the types and signals that the parts of `Evs` share. See `totem/evs`.
@@ -33,7 +33,7 @@ export type Cause =
   | 'InterfaceUp'
 
 /** A retransmission request for one multicast. */
-export type Missing = Rec & { readonly ring: Ring; readonly seq: number }
+export type RetransmitRequest = Rec & { readonly ring: Ring; readonly seq: number }
 
 /**
  * One member's entry in the commit token: its old ring, its aru and last delivered message there, and whether it has received all of
@@ -59,14 +59,14 @@ export type Token = Rec & {
   readonly hop: number
   readonly aru: number
   readonly aruBy: NodeId | null
-  readonly missing: List<Missing>
+  readonly missing: List<RetransmitRequest>
   readonly fcc: number
   readonly backlog: number
   readonly moreOld: boolean
 }
 
 /** A numbered message. A retransmission is identical to the original. */
-export type Mcast = Rec & { readonly kind: 'Mcast'; readonly of: Mcasted }
+export type Mcast = Rec & { readonly kind: 'Mcast'; readonly of: SequencedMessage }
 
 /**
  * A proposed membership: the nodes that the sender knows (`proc`), and those among them that it considers failed.
@@ -95,7 +95,7 @@ export type MergeDetect = Rec & { readonly kind: 'MergeDetect'; readonly ring: R
 export type HoldCancel = Rec & { readonly kind: 'HoldCancel'; readonly ring: Ring }
 
 /** The last token that this node forwarded, regular or commit, which it keeps for retransmission. */
-export type Saved =
+export type SavedToken =
   | Rec & { readonly kind: 'Nothing' }
   | Rec & { readonly kind: 'Ringing'; readonly token: Token }
   | Rec & { readonly kind: 'Forming'; readonly token: CommitToken; readonly next: NodeId }
@@ -107,7 +107,7 @@ export type GatherEntered = Rec & { readonly kind: 'GatherEntered'; readonly cau
 export type RingExhausted = Rec & { readonly kind: 'RingExhausted'; readonly ring: Ring }
 
 /** Output: a message has received its sequence number. Monitors treat this as the send event. */
-export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly of: Mcasted }
+export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly of: SequencedMessage }
 
 export const CauseShape: EnumShape = {
   kind: 'enum',
@@ -131,9 +131,10 @@ export const CauseShape: EnumShape = {
   ],
 }
 
-export const MissingShape: RecordShape = {
+export const RetransmitRequestShape: RecordShape = {
   kind: 'record',
   name: 'Missing',
+  source: 'RetransmitRequest',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'seq', shape: { kind: 'int' } }],
 }
@@ -160,7 +161,7 @@ export const TokenShape: RecordShape = {
     { name: 'hop', shape: { kind: 'int' } },
     { name: 'aru', shape: { kind: 'int' } },
     { name: 'aruBy', shape: { kind: 'option', of: { kind: 'node' } } },
-    { name: 'missing', shape: { kind: 'list', of: MissingShape } },
+    { name: 'missing', shape: { kind: 'list', of: RetransmitRequestShape } },
     { name: 'fcc', shape: { kind: 'int' } },
     { name: 'backlog', shape: { kind: 'int' } },
     { name: 'moreOld', shape: { kind: 'bool' } },
@@ -171,7 +172,7 @@ export const McastShape: RecordShape = {
   kind: 'record',
   name: 'Mcast',
   tag: true,
-  fields: [{ name: 'of', shape: McastedShape }],
+  fields: [{ name: 'of', shape: SequencedMessageShape }],
 }
 
 export const JoinShape: RecordShape = {
@@ -214,9 +215,10 @@ export const HoldCancelShape: RecordShape = {
   fields: [{ name: 'ring', shape: RingShape }],
 }
 
-export const SavedShape: EnumShape = {
+export const SavedTokenShape: EnumShape = {
   kind: 'enum',
   name: 'Saved',
+  source: 'SavedToken',
   cases: [
     { name: 'Nothing', fields: [] },
     { name: 'Ringing', fields: [{ name: 'token', shape: TokenShape }] },
@@ -245,10 +247,16 @@ export const SequencedShape: RecordShape = {
   kind: 'record',
   name: 'Sequenced',
   tag: true,
-  fields: [{ name: 'of', shape: McastedShape }],
+  fields: [{ name: 'of', shape: SequencedMessageShape }],
 }
 
 /** Returns the member that follows `n` on the ring. */
 export function ringSuccessor(ring: List<NodeId>, n: NodeId): NodeId {
   return first(new List<NodeId>(ring.items.filter(m => m > n))) ?? itemAt(ring, 0, '64:93')
 }
+
+// The serialised names, for programs that import them.
+export type Missing = RetransmitRequest
+export const MissingShape = RetransmitRequestShape
+export type Saved = SavedToken
+export const SavedShape = SavedTokenShape

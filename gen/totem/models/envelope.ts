@@ -37,8 +37,6 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
 import {
-  type Acquainted,
-  AcquaintedShape,
   type Admitted,
   AdmittedShape,
   type Arrived,
@@ -51,14 +49,16 @@ import {
   DrawnShape,
   type Dropped,
   DroppedShape,
-  type Greet,
-  GreetShape,
   type Outgoing,
   OutgoingShape,
   type Seal,
   SealShape,
   type Sealed,
   SealedShape,
+  type SendHello,
+  SendHelloShape,
+  type SessionProved,
+  SessionProvedShape,
 } from '../../totem/envelope.ts'
 
 /**
@@ -169,14 +169,14 @@ function copyOfWiretap(state: WiretapState): Open<WiretapState> {
 function reactOfWiretap(name: string): Reaction<WiretapWork> {
   return match<string, Reaction<WiretapWork>>(name)
     .with('start', () => () => {})
-    .with('Greet', () => (x, { body }) => onGreet(x, body as Greet))
+    .with('Greet', () => (x, { body }) => onSendHello(x, body as SendHello))
     .with('Seal', () => (x, { body }) => onSeal(x, body as Seal))
     .with('Datagram', () => (x, { body }) => onDatagram(x, body as Datagram))
     .with('Forge', () => (x, { body }) => onForge(x, body as Forge))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onGreet(x: WiretapWork, { key, receiver, session, challenge, answer }: Greet): void {
+function onSendHello(x: WiretapWork, { key, receiver, session, challenge, answer }: SendHello): void {
   const { config, self } = x
   const hello = Hello$({ kind: 'Hello', receiver, session, challenge, answer })
   x.send(
@@ -220,7 +220,7 @@ const rulesOfWiretap: Rules<WiretapConfig, WiretapState> = {
 
 /** The network. Each datagram goes to its receiver, and to the `others` to which the adversary copies it. */
 export const Wiretap: Machine<WiretapConfig, WiretapState, {
-  hears: Greet | Seal | Forge,
+  hears: SendHello | Seal | Forge,
   emits: Arrived,
   messages: Datagram,
 }> = {
@@ -233,7 +233,7 @@ export const Wiretap: Machine<WiretapConfig, WiretapState, {
   state: rulesOfWiretap.state,
   timers: [],
   receives: [DatagramShape],
-  hears: [GreetShape, SealShape, ForgeShape],
+  hears: [SendHelloShape, SealShape, ForgeShape],
   sends: [DatagramShape],
   emits: [ArrivedShape],
   sites: sitesOfWiretap,
@@ -390,12 +390,12 @@ function reactOfPromises(name: string): Reaction<PromisesWork> {
     .with('start', () => () => {})
     .with('Drawn', () => (x, { body, at }) => onDrawn(x, body as Drawn, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
-    .with('Acquainted', () => (x, { body, at }) => onAcquainted(x, body as Acquainted, at))
+    .with('Acquainted', () => (x, { body, at }) => onSessionProved(x, body as SessionProved, at))
     .with('Seal', () => (x, { body, at }) => onSealOfPromises(x, body as Seal, at))
     .with('Arrived', () => (x, { body, at }) => onArrived(x, body as Arrived, at))
     .with('Admitted', () => (x, { body, at }) => onAdmitted(x, body as Admitted, at))
     .with('Dropped', () => (x, { body, at }) => onDropped(x, body as Dropped, at))
-    .with('Greet', () => (x, { body, at }) => onGreetOfPromises(x, body as Greet, at))
+    .with('Greet', () => (x, { body, at }) => onSendHelloOfPromises(x, body as SendHello, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -411,7 +411,7 @@ function onCrash(x: PromisesWork, node: NodeId): void {
   state.known = x.wrote(2, keepPairs(state.known, (s, n) => s.at !== node))
 }
 
-function onAcquainted(x: PromisesWork, { peer, session }: Acquainted, node: NodeId): void {
+function onSessionProved(x: PromisesWork, { peer, session }: SessionProved, node: NodeId): void {
   const { state } = x
   const all = get(state.lives, peer) ?? List.of<string>()
   const side = Side$({ at: node, peer })
@@ -460,7 +460,7 @@ function onDropped(x: PromisesWork, { reason }: Dropped, node: NodeId): void {
   state.arrived = x.wrote(19, dropKeys(state.arrived, setOf<NodeId>([node])))
 }
 
-function onGreetOfPromises(x: PromisesWork, { receiver }: Greet, node: NodeId): void {
+function onSendHelloOfPromises(x: PromisesWork, { receiver }: SendHello, node: NodeId): void {
   x.assert(20, 'toOthers', receiver !== node)
 }
 
@@ -524,12 +524,12 @@ export const Promises: Machine<PromisesConfig, PromisesState> = {
   receives: [],
   hears: [
     DrawnShape,
-    AcquaintedShape,
+    SessionProvedShape,
     SealShape,
     ArrivedShape,
     AdmittedShape,
     DroppedShape,
-    GreetShape,
+    SendHelloShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
   sends: [],
@@ -573,12 +573,12 @@ function copyOfPatience(state: PatienceState): Open<PatienceState> {
 function reactOfPatience(name: string): Reaction<PatienceWork> {
   return match<string, Reaction<PatienceWork>>(name)
     .with('start', () => () => {})
-    .with('Greet', () => (x, { body, at }) => onGreetOfPatience(x, body as Greet, at))
+    .with('Greet', () => (x, { body, at }) => onSendHelloOfPatience(x, body as SendHello, at))
     .with('crash', () => (x, { at }) => onCrashOfPatience(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onGreetOfPatience(x: PatienceWork, { receiver, answer }: Greet, node: NodeId): void {
+function onSendHelloOfPatience(x: PatienceWork, { receiver, answer }: SendHello, node: NodeId): void {
   const { state } = x
   if (x.asked(0, answer === null)) {
     x.assert(1, 'patient', !has(state.greeted, Side$({ at: node, peer: receiver })))
@@ -624,7 +624,7 @@ export const Patience: Machine<PatienceConfig, PatienceState> = {
   state: rulesOfPatience.state,
   timers: [],
   receives: [],
-  hears: [GreetShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [SendHelloShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
   sends: [],
   emits: [],
   sites: sitesOfPatience,
@@ -671,7 +671,7 @@ function reactOfInsistent(name: string): Reaction<InsistentWork> {
     .with('start', () => () => {})
     .with('Insist', () => (x, { body }) => onInsist(x, body as Insist))
     .with('Drawn', () => (x, { body }) => onDrawnOfInsistent(x, body as Drawn))
-    .with('Acquainted', () => (x, { body }) => onAcquaintedOfInsistent(x, body as Acquainted))
+    .with('Acquainted', () => (x, { body }) => onSessionProvedOfInsistent(x, body as SessionProved))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -693,7 +693,7 @@ function onDrawnOfInsistent(x: InsistentWork, { purpose, value }: Drawn): void {
   }
 }
 
-function onAcquaintedOfInsistent(x: InsistentWork, { peer, session: theirs }: Acquainted): void {
+function onSessionProvedOfInsistent(x: InsistentWork, { peer, session: theirs }: SessionProved): void {
   const { state } = x
   state.known = x.wrote(2, put(state.known, peer, theirs))
 }
@@ -725,7 +725,7 @@ const rulesOfInsistent: Rules<InsistentConfig, InsistentState> = {
  * admits, which keeps them identical and the state space finite.
  */
 export const Insistent: Machine<InsistentConfig, InsistentState, {
-  hears: Insist | Drawn | Acquainted,
+  hears: Insist | Drawn | SessionProved,
   emits: Outgoing,
   messages: Datagram,
 }> = {
@@ -738,7 +738,7 @@ export const Insistent: Machine<InsistentConfig, InsistentState, {
   state: rulesOfInsistent.state,
   timers: [],
   receives: [],
-  hears: [InsistShape, DrawnShape, AcquaintedShape],
+  hears: [InsistShape, DrawnShape, SessionProvedShape],
   sends: [DatagramShape],
   emits: [OutgoingShape],
   sites: sitesOfInsistent,

@@ -42,17 +42,17 @@ import {
   DeliveredShape,
   type Installed,
   InstalledShape,
-  type Mcasted,
-  McastedShape,
-  type Moved,
-  MovedShape,
   type Payload,
   type Ring,
   RingShape,
   type Send,
   SendShape,
+  type SequencedMessage,
+  SequencedMessageShape,
   type SyncDone,
   SyncDoneShape,
+  type TransitionalInstalled,
+  TransitionalInstalledShape,
 } from '../../totem/types.ts'
 
 /**
@@ -67,28 +67,30 @@ const { int } = partialOps(file)
 export type Say = Rec & { readonly kind: 'Say' }
 
 /** Identifies a message by its ring and sequence number. */
-export type Place = Rec & { readonly ring: Ring; readonly seq: number }
+export type MessageId = Rec & { readonly ring: Ring; readonly seq: number }
 
 /** Two regular configurations with a transitional one between them. */
-export type Passage = Rec & { readonly old: Ring; readonly came: SortedSet<NodeId>; readonly new: Ring }
+export type ConfigurationChange = Rec & { readonly old: Ring; readonly came: SortedSet<NodeId>; readonly new: Ring }
 
 /**
  * The delivered messages. The first `regular` of them belong to the regular configuration, and the rest to the transitional one.
  */
-export type Heard = Rec & { readonly all: List<Place>; readonly regular: number }
+export type DeliveredMessages = Rec & { readonly all: List<MessageId>; readonly regular: number }
 
 export const SayShape: RecordShape = { kind: 'record', name: 'Say', tag: true, fields: [] }
 
-export const PlaceShape: RecordShape = {
+export const MessageIdShape: RecordShape = {
   kind: 'record',
   name: 'Place',
+  source: 'MessageId',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'seq', shape: { kind: 'int' } }],
 }
 
-export const PassageShape: RecordShape = {
+export const ConfigurationChangeShape: RecordShape = {
   kind: 'record',
   name: 'Passage',
+  source: 'ConfigurationChange',
   tag: false,
   fields: [
     { name: 'old', shape: RingShape },
@@ -97,20 +99,21 @@ export const PassageShape: RecordShape = {
   ],
 }
 
-export const HeardShape: RecordShape = {
+export const DeliveredMessagesShape: RecordShape = {
   kind: 'record',
   name: 'Heard',
+  source: 'DeliveredMessages',
   tag: false,
-  fields: [{ name: 'all', shape: { kind: 'list', of: PlaceShape } }, { name: 'regular', shape: { kind: 'int' } }],
+  fields: [{ name: 'all', shape: { kind: 'list', of: MessageIdShape } }, { name: 'regular', shape: { kind: 'int' } }],
 }
 
 const Note$ = maker<Payload>('kind', 'id')
 const Plain$ = maker<Body>('kind', 'payload')
 const Send$ = maker<Send>('kind', 'body', 'urgent')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Place$ = maker<Place>('ring', 'seq')
-const Passage$ = maker<Passage>('old', 'came', 'new')
-const Heard$ = maker<Heard>('all', 'regular')
+const MessageId$ = maker<MessageId>('ring', 'seq')
+const ConfigurationChange$ = maker<ConfigurationChange>('old', 'came', 'new')
+const DeliveredMessages$ = maker<DeliveredMessages>('all', 'regular')
 
 export interface TalkerConfig {
   readonly all: SortedSet<NodeId>
@@ -224,17 +227,17 @@ export interface ExtendedSynchronyConfig {}
 
 export interface ExtendedSynchronyState {
   /** Every message that has received a sequence number. */
-  readonly placed: SortedMap<Place, Mcasted>
+  /** sequenced */ readonly placed: SortedMap<MessageId, SequencedMessage>
   /** By node: its last regular configuration, the transitional one after it, and the messages delivered in both. */
   readonly regular: SortedMap<NodeId, Ring>
-  readonly came: SortedMap<NodeId, SortedSet<NodeId>>
-  readonly told: SortedMap<NodeId, List<Place>>
+  /** transitionalAt */ readonly came: SortedMap<NodeId, SortedSet<NodeId>>
+  /** deliveredAt */ readonly told: SortedMap<NodeId, List<MessageId>>
   /** By node: how many of those messages were delivered in the regular configuration, once that has ended. */
   readonly regularly: SortedMap<NodeId, number>
   /** The messages delivered in each configuration change, by the first node that completed it. */
-  readonly passages: SortedMap<Passage, Heard>
+  readonly passages: SortedMap<ConfigurationChange, DeliveredMessages>
   /** The messages that some node has delivered as safe in a regular configuration. */
-  readonly safely: SortedSet<Place>
+  readonly safely: SortedSet<MessageId>
   readonly armed: SortedSet<Named>
 }
 
@@ -245,13 +248,13 @@ type ExtendedSynchronyWork = Work<ExtendedSynchronyConfig, ExtendedSynchronyStat
 /** The state before `start`. */
 function freshOfExtendedSynchrony(): ExtendedSynchronyState {
   return {
-    placed: emptyMap<Place, Mcasted>(),
+    placed: emptyMap<MessageId, SequencedMessage>(),
     regular: emptyMap<NodeId, Ring>(),
     came: emptyMap<NodeId, SortedSet<NodeId>>(),
-    told: emptyMap<NodeId, List<Place>>(),
+    told: emptyMap<NodeId, List<MessageId>>(),
     regularly: emptyMap<NodeId, number>(),
-    passages: emptyMap<Passage, Heard>(),
-    safely: emptySet<Place>(),
+    passages: emptyMap<ConfigurationChange, DeliveredMessages>(),
+    safely: emptySet<MessageId>(),
     armed: emptySet(),
   }
 }
@@ -276,7 +279,7 @@ function reactOfExtendedSynchrony(name: string): Reaction<ExtendedSynchronyWork>
     .with('start', () => () => {})
     .with('Sequenced', () => (x, { body, at }) => onSequenced(x, body as Sequenced, at))
     .with('Delivered', () => (x, { body, at }) => onDelivered(x, body as Delivered, at))
-    .with('Moved', () => (x, { body, at }) => onMoved(x, body as Moved, at))
+    .with('Moved', () => (x, { body, at }) => onTransitionalInstalled(x, body as TransitionalInstalled, at))
     .with('Installed', () => (x, { body, at }) => onInstalledOfExtendedSynchrony(x, body as Installed, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .otherwise(() => ignoring('not handled here'))
@@ -284,15 +287,15 @@ function reactOfExtendedSynchrony(name: string): Reaction<ExtendedSynchronyWork>
 
 function onSequenced(x: ExtendedSynchronyWork, { of: of2 }: Sequenced, node: NodeId): void {
   const { state } = x
-  const place = Place$({ ring: of2.ring, seq: of2.seq })
+  const place = MessageId$({ ring: of2.ring, seq: of2.seq })
   x.assert(0, 'onePlace', same(get(state.placed, place) ?? of2, of2))
   state.placed = x.wrote(1, put(state.placed, place, of2))
 }
 
 function onDelivered(x: ExtendedSynchronyWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
-  const place = Place$({ ring: of2.ring, seq: of2.seq })
-  const before2 = get(state.told, node) ?? List.of<Place>()
+  const place = MessageId$({ ring: of2.ring, seq: of2.seq })
+  const before2 = get(state.told, node) ?? List.of<MessageId>()
   x.assert(2, 'wasSent', same(get(state.placed, place), of2))
   x.assert(3, 'inConfiguration', same(get(state.regular, node), of2.ring))
   x.assert(4, 'once', !includes(before2, place))
@@ -307,19 +310,19 @@ function onDelivered(x: ExtendedSynchronyWork, { of: of2 }: Delivered, node: Nod
   )
   state.told = x.wrote(7, put(state.told, node, append(before2, place)))
   if (x.asked(8, of2.safe && !has(state.came, node))) {
-    state.safely = x.wrote(9, union(state.safely, setOf<Place>([place])))
+    state.safely = x.wrote(9, union(state.safely, setOf<MessageId>([place])))
   }
 }
 
-function onMoved(x: ExtendedSynchronyWork, { members }: Moved, node: NodeId): void {
+function onTransitionalInstalled(x: ExtendedSynchronyWork, { members }: TransitionalInstalled, node: NodeId): void {
   const { state } = x
   state.came = x.wrote(10, put(state.came, node, members))
-  state.regularly = x.wrote(11, put(state.regularly, node, size(get(state.told, node) ?? List.of<Place>())))
+  state.regularly = x.wrote(11, put(state.regularly, node, size(get(state.told, node) ?? List.of<MessageId>())))
 }
 
 function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
-  const before2 = get(state.told, node) ?? List.of<Place>()
+  const before2 = get(state.told, node) ?? List.of<MessageId>()
   const old = get(state.regular, node)
   if (old !== null) {
     const along = get(state.came, node) ?? emptySet<NodeId>()
@@ -331,8 +334,8 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
       ),
     )
     x.assert(13, 'safeForAll', state.safely.items.every(p2 => !same(p2.ring, old) || includes(before2, p2)))
-    const passage = Passage$({ old, came: along, new: ring })
-    const heard = Heard$({ all: before2, regular: get(state.regularly, node) ?? 0 })
+    const passage = ConfigurationChange$({ old, came: along, new: ring })
+    const heard = DeliveredMessages$({ all: before2, regular: get(state.regularly, node) ?? 0 })
     x.assert(14, 'atomic', same(get(state.passages, passage) ?? heard, heard))
     state.passages = x.wrote(15, put(state.passages, passage, heard))
     x.assert(16, 'cameItself', has(along, node))
@@ -347,7 +350,7 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
   state.regular = x.wrote(18, put(state.regular, node, ring))
   state.came = x.wrote(19, dropKeys(state.came, setOf<NodeId>([node])))
   state.regularly = x.wrote(20, dropKeys(state.regularly, setOf<NodeId>([node])))
-  state.told = x.wrote(21, put(state.told, node, List.of<Place>()))
+  state.told = x.wrote(21, put(state.told, node, List.of<MessageId>()))
   const rings = setOf<Ring>(state.regular.values)
   state.placed = x.wrote(22, keepPairs(state.placed, (p4, m2) => has(rings, p4.ring)))
   state.passages = x.wrote(23, keepPairs(state.passages, (p5, b2) => has(rings, p5.new) || has(rings, p5.old)))
@@ -402,21 +405,32 @@ const sitesOfExtendedSynchrony: readonly Site[] = [
 
 const rulesOfExtendedSynchrony: Rules<ExtendedSynchronyConfig, ExtendedSynchronyState> = {
   state: [
-    { name: 'placed', shape: { kind: 'map', key: PlaceShape, of: McastedShape }, durable: false },
+    {
+      name: 'placed',
+      source: 'sequenced',
+      shape: { kind: 'map', key: MessageIdShape, of: SequencedMessageShape },
+      durable: false,
+    },
     { name: 'regular', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape }, durable: false },
     {
       name: 'came',
+      source: 'transitionalAt',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
       durable: false,
     },
     {
       name: 'told',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: PlaceShape } },
+      source: 'deliveredAt',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: MessageIdShape } },
       durable: false,
     },
     { name: 'regularly', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
-    { name: 'passages', shape: { kind: 'map', key: PassageShape, of: HeardShape }, durable: false },
-    { name: 'safely', shape: { kind: 'set', of: PlaceShape }, durable: false },
+    {
+      name: 'passages',
+      shape: { kind: 'map', key: ConfigurationChangeShape, of: DeliveredMessagesShape },
+      durable: false,
+    },
+    { name: 'safely', shape: { kind: 'set', of: MessageIdShape }, durable: false },
   ],
   fresh: freshOfExtendedSynchrony,
   react: reactOfExtendedSynchrony,
@@ -436,7 +450,7 @@ export const ExtendedSynchrony: Machine<ExtendedSynchronyConfig, ExtendedSynchro
   hears: [
     SequencedShape,
     DeliveredShape,
-    MovedShape,
+    TransitionalInstalledShape,
     InstalledShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
@@ -533,3 +547,11 @@ export const LateTalker: Machine<LateTalkerConfig, LateTalkerState, {
   step: (context, state, input, watch) => takeStep(rulesOfLateTalker, context, state, input, watch),
   quick: quickStep(rulesOfLateTalker, copyOfLateTalker),
 }
+
+// The serialised names, for programs that import them.
+export type Place = MessageId
+export const PlaceShape = MessageIdShape
+export type Passage = ConfigurationChange
+export const PassageShape = ConfigurationChangeShape
+export type Heard = DeliveredMessages
+export const HeardShape = DeliveredMessagesShape

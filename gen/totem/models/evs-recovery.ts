@@ -29,7 +29,7 @@ import {
   type Token,
   TokenShape,
 } from '../../totem/evs/messages.ts'
-import type { Body, Mcasted, Payload, Ring } from '../../totem/types.ts'
+import type { Body, Payload, Ring, SequencedMessage } from '../../totem/types.ts'
 
 /**
  * Recoveries that do not complete. Searches and walks of whole rings do not reach them, so one node faces a scripted member.
@@ -42,7 +42,7 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Entry$ = maker<Entry>('oldRing', 'aru', 'delivered', 'received')
 const Note$ = maker<Payload>('kind', 'id')
 const Plain$ = maker<Body>('kind', 'payload')
-const Mcasted$ = maker<Mcasted>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
+const SequencedMessage$ = maker<SequencedMessage>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
 const Old$ = maker<Body>('kind', 'of')
 const Mcast$ = maker<Mcast>('kind', 'of')
 
@@ -98,7 +98,7 @@ function onCommitToken(x: ResenderWork, c: CommitToken, peer: NodeId): void {
 
 function onToken(x: ResenderWork, t: Token, peer: NodeId): void {
   const { config, self } = x
-  const old = Mcasted$({
+  const old = SequencedMessage$({
     ring: Ring$({ rep: self, seq: 1 }),
     seq: 1,
     ordinal: 0,

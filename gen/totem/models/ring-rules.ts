@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/totem/models/ring-rules.mu. Do not edit.
 
-import type { Mcasted } from '../../totem/types.ts'
+import type { SequencedMessage } from '../../totem/types.ts'
 
 /**
  * The invariants of a ring that delivery and recovery rely on. They hold despite loss, delay and crashes. They are predicates over
@@ -12,6 +12,6 @@ import type { Mcasted } from '../../totem/types.ts'
  * between nodes with the same last installed ring, whatever their phases.
  */
 
-export function isPlain(m: Mcasted): boolean {
+export function isPlain(m: SequencedMessage): boolean {
   return m.body.kind !== 'Old'
 }

@@ -40,8 +40,6 @@ import {
   DeliveredShape,
   type Installed,
   InstalledShape,
-  type Moved,
-  MovedShape,
   type Payload,
   type Ring,
   RingShape,
@@ -49,6 +47,8 @@ import {
   SendShape,
   type SyncDone,
   SyncDoneShape,
+  type TransitionalInstalled,
+  TransitionalInstalledShape,
 } from '../../totem/types.ts'
 
 /**
@@ -307,7 +307,7 @@ function reactOfServicesFirst(name: string): Reaction<ServicesFirstWork> {
   return match<string, Reaction<ServicesFirstWork>>(name)
     .with('start', () => () => {})
     .with('Installed', () => (x, { body, at }) => onInstalledOfServicesFirst(x, body as Installed, at))
-    .with('Moved', () => (x, { at }) => onMoved(x, at))
+    .with('Moved', () => (x, { at }) => onTransitionalInstalled(x, at))
     .with('Delivered', () => (x, { body, at }) => onDeliveredOfServicesFirst(x, body as Delivered, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .otherwise(() => ignoring('not handled here'))
@@ -320,7 +320,7 @@ function onInstalledOfServicesFirst(x: ServicesFirstWork, { members: all }: Inst
 }
 
 /** Deliveries in the transitional configuration still belong to the old ring. */
-function onMoved(x: ServicesFirstWork, node: NodeId): void {
+function onTransitionalInstalled(x: ServicesFirstWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(2, dropKeys(state.members, setOf<NodeId>([node])))
 }
@@ -401,7 +401,12 @@ export const ServicesFirst: Machine<ServicesFirstConfig, ServicesFirstState> = {
   state: rulesOfServicesFirst.state,
   timers: [],
   receives: [],
-  hears: [InstalledShape, MovedShape, DeliveredShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [
+    InstalledShape,
+    TransitionalInstalledShape,
+    DeliveredShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
   sends: [],
   emits: [],
   sites: sitesOfServicesFirst,
@@ -789,13 +794,17 @@ function copyOfCompanions(state: CompanionsState): Open<CompanionsState> {
 function reactOfCompanions(name: string): Reaction<CompanionsWork> {
   return match<string, Reaction<CompanionsWork>>(name)
     .with('start', () => () => {})
-    .with('Moved', () => (x, { body, at }) => onMovedOfCompanions(x, body as Moved, at))
+    .with('Moved', () => (x, { body, at }) => onTransitionalInstalledOfCompanions(x, body as TransitionalInstalled, at))
     .with('Installed', () => (x, { body, at }) => onInstalledOfCompanions(x, body as Installed, at))
     .with('crash', () => (x, { at }) => onCrashOfCompanions(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-function onMovedOfCompanions(x: CompanionsWork, { members }: Moved, node: NodeId): void {
+function onTransitionalInstalledOfCompanions(
+  x: CompanionsWork,
+  { members }: TransitionalInstalled,
+  node: NodeId,
+): void {
   const { state } = x
   state.came = x.wrote(0, put(state.came, node, members))
 }
@@ -879,7 +888,7 @@ export const Companions: Machine<CompanionsConfig, CompanionsState> = {
   state: rulesOfCompanions.state,
   timers: [],
   receives: [],
-  hears: [MovedShape, InstalledShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [TransitionalInstalledShape, InstalledShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
   sends: [],
   emits: [],
   sites: sitesOfCompanions,

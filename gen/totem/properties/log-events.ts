@@ -49,7 +49,7 @@ export type LogRecovery = Rec & { readonly kind: 'LogRecovery' }
 export type LogOperational = Rec & { readonly kind: 'LogOperational' }
 
 /** The token, or consensus, was lost in this phase. */
-export type LogLost = Rec & { readonly kind: 'LogLost'; readonly place: LogPlace }
+export type LogLost = Rec & { readonly kind: 'LogLost'; readonly place: LogPhase }
 
 /**
  * The contents of the commit token. The log lists the transitional members first, and then each member followed by its old ring.
@@ -112,7 +112,7 @@ export type LogPrimary = Rec & { readonly kind: 'LogPrimary'; readonly primary: 
 export type LogMembers = Rec & { readonly kind: 'LogMembers'; readonly members: SortedSet<NodeId> }
 
 /** A node's phase, as far as its log shows. */
-export type LogPlace = 'Unsure' | 'Booting' | 'Gathering' | 'Committing' | 'Recovering' | 'Operating'
+export type LogPhase = 'Unsure' | 'Booting' | 'Gathering' | 'Committing' | 'Recovering' | 'Operating'
 
 export const LogOptionsShape: RecordShape = {
   kind: 'record',
@@ -164,9 +164,10 @@ export const LogRecoveryShape: RecordShape = { kind: 'record', name: 'LogRecover
 
 export const LogOperationalShape: RecordShape = { kind: 'record', name: 'LogOperational', tag: true, fields: [] }
 
-export const LogPlaceShape: EnumShape = {
+export const LogPhaseShape: EnumShape = {
   kind: 'enum',
   name: 'LogPlace',
+  source: 'LogPhase',
   cases: [
     { name: 'Unsure', fields: [] },
     { name: 'Booting', fields: [] },
@@ -181,7 +182,7 @@ export const LogLostShape: RecordShape = {
   kind: 'record',
   name: 'LogLost',
   tag: true,
-  fields: [{ name: 'place', shape: LogPlaceShape }],
+  fields: [{ name: 'place', shape: LogPhaseShape }],
 }
 
 export const LogTransitionalShape: RecordShape = {
@@ -281,3 +282,7 @@ export const LogMembersShape: RecordShape = {
   tag: true,
   fields: [{ name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
+
+// The serialised names, for programs that import them.
+export type LogPlace = LogPhase
+export const LogPlaceShape = LogPhaseShape

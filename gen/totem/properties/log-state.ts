@@ -5,7 +5,7 @@ import { emptyMap, emptySet } from '../../../src/core/ops.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same } from '../../../src/core/value.ts'
 import { type Cause, CauseShape } from '../../totem/evs/messages.ts'
-import { type LogPlace, LogPlaceShape } from '../../totem/properties/log-events.ts'
+import { type LogPhase, LogPhaseShape } from '../../totem/properties/log-events.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
 
 /**
@@ -13,18 +13,18 @@ import { type Ring, RingShape } from '../../totem/types.ts'
  */
 
 /** The state of one node, as reconstructed from its log. */
-export type Logged = Rec & {
-  readonly place: LogPlace
-  readonly base: LogPlace
+export type LoggedNode = Rec & {
+  /** inPhase */ readonly place: LogPhase
+  readonly base: LogPhase
   readonly cause: Cause | null
-  readonly hurried: boolean
+  /** mustGather */ readonly hurried: boolean
   readonly detailed: boolean
   readonly detailedSync: boolean
   readonly seq: number
   readonly stored: number
   readonly ring: Ring | null
   readonly members: SortedSet<NodeId> | null
-  readonly due: boolean
+  /** awaitsRingId */ readonly due: boolean
   readonly complete: boolean
   readonly transitional: List<NodeId>
   readonly positions: List<NodeId>
@@ -36,12 +36,12 @@ export type Logged = Rec & {
   readonly went: SortedSet<NodeId>
   readonly leaves: SortedSet<NodeId> | null
   readonly left: SortedSet<NodeId> | null
-  readonly owed: SortedSet<NodeId> | null
+  /** unreported */ readonly owed: SortedSet<NodeId> | null
   readonly quorate: boolean | null
 }
 
 /** The facts that the nodes have logged about one ring. */
-export type Met = Rec & {
+export type LoggedRing = Rec & {
   readonly members: SortedSet<NodeId> | null
   readonly olds: SortedMap<NodeId, Ring>
   readonly from: SortedMap<NodeId, Ring>
@@ -49,22 +49,23 @@ export type Met = Rec & {
   readonly verdicts: SortedMap<NodeId, boolean>
 }
 
-export const LoggedShape: RecordShape = {
+export const LoggedNodeShape: RecordShape = {
   kind: 'record',
   name: 'Logged',
+  source: 'LoggedNode',
   tag: false,
   fields: [
-    { name: 'place', shape: LogPlaceShape },
-    { name: 'base', shape: LogPlaceShape },
+    { name: 'place', source: 'inPhase', shape: LogPhaseShape },
+    { name: 'base', shape: LogPhaseShape },
     { name: 'cause', shape: { kind: 'option', of: CauseShape } },
-    { name: 'hurried', shape: { kind: 'bool' } },
+    { name: 'hurried', source: 'mustGather', shape: { kind: 'bool' } },
     { name: 'detailed', shape: { kind: 'bool' } },
     { name: 'detailedSync', shape: { kind: 'bool' } },
     { name: 'seq', shape: { kind: 'int' } },
     { name: 'stored', shape: { kind: 'int' } },
     { name: 'ring', shape: { kind: 'option', of: RingShape } },
     { name: 'members', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'due', shape: { kind: 'bool' } },
+    { name: 'due', source: 'awaitsRingId', shape: { kind: 'bool' } },
     { name: 'complete', shape: { kind: 'bool' } },
     { name: 'transitional', shape: { kind: 'list', of: { kind: 'node' } } },
     { name: 'positions', shape: { kind: 'list', of: { kind: 'node' } } },
@@ -76,14 +77,15 @@ export const LoggedShape: RecordShape = {
     { name: 'went', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'leaves', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
     { name: 'left', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-    { name: 'owed', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
+    { name: 'owed', source: 'unreported', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
     { name: 'quorate', shape: { kind: 'option', of: { kind: 'bool' } } },
   ],
 }
 
-export const MetShape: RecordShape = {
+export const LoggedRingShape: RecordShape = {
   kind: 'record',
   name: 'Met',
+  source: 'LoggedRing',
   tag: false,
   fields: [
     { name: 'members', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
@@ -94,7 +96,7 @@ export const MetShape: RecordShape = {
   ],
 }
 
-const Logged$ = maker<Logged>(
+const LoggedNode$ = maker<LoggedNode>(
   'place',
   'base',
   'cause',
@@ -127,8 +129,8 @@ export const mostNodes: number = 384
 /**
  * Returns the state for a log that starts in the middle of a run. `seq` is the highest ring sequence number known, or -1.
  */
-export function unknown_(seq: number): Logged {
-  return Logged$({
+export function unknown_(seq: number): LoggedNode {
+  return LoggedNode$({
     place: 'Unsure',
     base: 'Unsure',
     cause: null,
@@ -162,7 +164,7 @@ export function unknown_(seq: number): Logged {
  * After token loss a node first checks its interface, which may also be logged. corosync handles a join in Recovery as a
  * token loss first, so `JoinInRecovery` always follows `TokenLostInRecovery`.
  */
-export function isPossibleCause(cause: Cause, n: Logged): boolean {
+export function isPossibleCause(cause: Cause, n: LoggedNode): boolean {
   if (cause === 'InterfaceUp') return true
   if (cause === 'MergeDuringJoin') return !n.hurried
   if (cause === 'ConsensusTimeout') return n.place === 'Gathering'
@@ -184,17 +186,17 @@ export function isPossibleCause(cause: Cause, n: Logged): boolean {
 }
 
 /** Tests whether the node entered Gather for this cause and from this phase. */
-export function gathersFor(n: Logged, cause: Cause, from2: LogPlace): boolean {
+export function gathersFor(n: LoggedNode, cause: Cause, from2: LogPhase): boolean {
   return n.place === 'Gathering' && n.cause === cause && (n.base === from2 || n.base === 'Unsure')
 }
 
 /** Before its first ring, a node handles messages as in Operational. */
-export function isUp(place: LogPlace): boolean {
+export function isUp(place: LogPhase): boolean {
   return place === 'Operating' || place === 'Booting'
 }
 
 /** A node may be in any phase if its log omits the phases or has not shown one yet. */
-export function mayBe(n: Logged, place: LogPlace): boolean {
+export function mayBe(n: LoggedNode, place: LogPhase): boolean {
   return n.place === place || n.place === 'Unsure' || !n.detailed
 }
 
@@ -207,3 +209,9 @@ export function differsFrom(a: SortedSet<NodeId> | null, b: SortedSet<NodeId>): 
 export function ascends(ring: List<NodeId>, next: NodeId): boolean {
   return ring.items.every(m => m < next)
 }
+
+// The serialised names, for programs that import them.
+export type Logged = LoggedNode
+export const LoggedShape = LoggedNodeShape
+export type Met = LoggedRing
+export const MetShape = LoggedRingShape

@@ -92,10 +92,10 @@ import {
   LogVotesChangeShape,
 } from '../../totem/properties/log-events.ts'
 import {
-  type Logged,
-  LoggedShape,
-  type Met,
-  MetShape,
+  type LoggedNode,
+  LoggedNodeShape,
+  type LoggedRing,
+  LoggedRingShape,
   ascends,
   differsFrom,
   isPossibleCause,
@@ -126,13 +126,13 @@ const file = 'spec/totem/properties/logs.mu'
 const { div, int, itemAt, min, sum } = partialOps(file)
 
 const Ring$ = maker<Ring>('rep', 'seq')
-const Met$ = maker<Met>('members', 'olds', 'from', 'moved', 'verdicts')
+const LoggedRing$ = maker<LoggedRing>('members', 'olds', 'from', 'moved', 'verdicts')
 
 export interface LogLawsConfig {}
 
 export interface LogLawsState {
-  readonly nodes: SortedMap<NodeId, Logged>
-  readonly rings: SortedMap<Ring, Met>
+  readonly nodes: SortedMap<NodeId, LoggedNode>
+  readonly rings: SortedMap<Ring, LoggedRing>
   readonly votes: SortedMap<NodeId, number>
   readonly expected: number
   /**
@@ -157,8 +157,8 @@ type LogLawsWork = Work<LogLawsConfig, LogLawsState>
 /** The state before `start`. */
 function fresh(): LogLawsState {
   return {
-    nodes: emptyMap<NodeId, Logged>(),
-    rings: emptyMap<Ring, Met>(),
+    nodes: emptyMap<NodeId, LoggedNode>(),
+    rings: emptyMap<Ring, LoggedRing>(),
     votes: emptyMap<NodeId, number>(),
     expected: 0,
     countsLeast: false,
@@ -600,7 +600,7 @@ function install(
 }
 
 /** Checks that the new membership is the old one, minus the nodes that left, plus those that joined. */
-function checkDifference(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: SortedSet<NodeId>): void {
+function checkDifference(x: LogLawsWork, n: LoggedNode, came: SortedSet<NodeId>, went: SortedSet<NodeId>): void {
   const old = n.members
   if (old !== null) {
     x.assert(14, 'leftWereMembers', subset(went, old))
@@ -615,7 +615,7 @@ function checkDifference(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, wen
 /**
  * Records a node's previous ring. Two members must list each other as transitional exactly if they come from the same ring.
  */
-function recordOrigin(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: SortedSet<NodeId> | null): void {
+function recordOrigin(x: LogLawsWork, node: NodeId, ring: Ring, n: LoggedNode, joined: SortedSet<NodeId> | null): void {
   const m = ringRecord(x, ring)
   if (joined === null) {
     storeRing(x, ring, alter(m, { members: n.view }))
@@ -648,7 +648,7 @@ function recordOrigin(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joine
   }
 }
 
-function checkQuorum(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeId>, quorate: boolean): void {
+function checkQuorum(x: LogLawsWork, node: NodeId, n: LoggedNode, members: SortedSet<NodeId>, quorate: boolean): void {
   const { state } = x
   const ring = n.ring
   if (ring !== null) {
@@ -674,7 +674,7 @@ function checkQuorum(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet
 /**
  * Stores a ring's record. At most 256 rings are kept, and those with the lowest sequence number are dropped first.
  */
-function storeRing(x: LogLawsWork, ring: Ring, m: Met): void {
+function storeRing(x: LogLawsWork, ring: Ring, m: LoggedRing): void {
   const { state } = x
   if (x.asked(23, !has(state.rings, ring) && size(state.rings) >= 256)) {
     const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '399:18')
@@ -683,13 +683,13 @@ function storeRing(x: LogLawsWork, ring: Ring, m: Met): void {
   state.rings = x.wrote(25, put(state.rings, ring, m))
 }
 
-function logged({ state }: LogLawsReading, node: NodeId): Logged {
+function logged({ state }: LogLawsReading, node: NodeId): LoggedNode {
   return get(state.nodes, node) ?? unknown_(-1)
 }
 
-function ringRecord({ state }: LogLawsReading, ring: Ring): Met {
+function ringRecord({ state }: LogLawsReading, ring: Ring): LoggedRing {
   return get(state.rings, ring) ??
-    Met$({
+    LoggedRing$({
       members: null,
       olds: emptyMap<NodeId, Ring>(),
       from: emptyMap<NodeId, Ring>(),
@@ -704,12 +704,12 @@ function isIn(all: SortedSet<NodeId> | null, member: NodeId): boolean | null {
 }
 
 /** Tests whether the node is in Recovery and has logged an old ring for each listed member of the commit token. */
-function isWhole(n: Logged): boolean {
+function isWhole(n: LoggedNode): boolean {
   return n.complete && n.place === 'Recovering' && same(toSet(n.positions), keysOf(n.olds))
 }
 
 /** Returns the transitional membership according to the commit token. */
-function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
+function stayed(n: LoggedNode, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(n.olds).filter(([m, old]) => same(old, get(n.olds, node)) && isIn(n.members, m) === true).map(
       ([m, old]) => m
@@ -717,34 +717,34 @@ function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   )
 }
 
-function viewOf(n: Logged): SortedSet<NodeId> {
+function viewOf(n: LoggedNode): SortedSet<NodeId> {
   const them = n.view
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-function syncedOf(n: Logged): SortedSet<NodeId> {
+function syncedOf(n: LoggedNode): SortedSet<NodeId> {
   const them = n.synced
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-function knowsSyncViews(n: Logged): boolean {
+function knowsSyncViews(n: LoggedNode): boolean {
   return n.view !== null && n.synced !== null
 }
 
 /**
  * A synchronised member outside the transitional membership counts as having left, even if it is in the new ring.
  */
-function leftOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
+function leftOf(n: LoggedNode, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(syncedOf(n), moved)
 }
 
-function joinedOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
+function joinedOf(n: LoggedNode, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(viewOf(n), intersect(syncedOf(n), moved))
 }
 
-function hasWholeToken(n: Logged): boolean {
+function hasWholeToken(n: LoggedNode): boolean {
   return n.complete && size(n.positions) !== 0 && same(toSet(n.positions), keysOf(n.olds))
 }
 
@@ -865,8 +865,8 @@ const sites: readonly Site[] = [
 
 const rules: Rules<LogLawsConfig, LogLawsState> = {
   state: [
-    { name: 'nodes', shape: { kind: 'map', key: { kind: 'node' }, of: LoggedShape }, durable: false },
-    { name: 'rings', shape: { kind: 'map', key: RingShape, of: MetShape }, durable: false },
+    { name: 'nodes', shape: { kind: 'map', key: { kind: 'node' }, of: LoggedNodeShape }, durable: false },
+    { name: 'rings', shape: { kind: 'map', key: RingShape, of: LoggedRingShape }, durable: false },
     { name: 'votes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'expected', shape: { kind: 'int' }, durable: false },
     { name: 'countsLeast', shape: { kind: 'bool' }, durable: false },

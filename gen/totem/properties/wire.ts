@@ -44,7 +44,7 @@ import {
   type Token,
   TokenShape,
 } from '../../totem/evs/messages.ts'
-import { type Mcasted, McastedShape, type Ring, RingShape } from '../../totem/types.ts'
+import { type Ring, RingShape, type SequencedMessage, SequencedMessageShape } from '../../totem/types.ts'
 
 /**
  * Properties that a packet capture of every correct run of Totem satisfies.
@@ -69,7 +69,7 @@ export type TokenSent = Rec & { readonly kind: 'TokenSent'; readonly token: Toke
 /**
  * `at` is the node that sent this copy, which need not be the originator. `path` identifies the destination address.
  */
-export type McastSent = Rec & { readonly kind: 'McastSent'; readonly of: Mcasted; readonly path: number }
+export type McastSent = Rec & { readonly kind: 'McastSent'; readonly of: SequencedMessage; readonly path: number }
 
 export type JoinSent = Rec & { readonly kind: 'JoinSent'; readonly join: Join }
 
@@ -86,20 +86,20 @@ export type HoldCancelSent = Rec & { readonly kind: 'HoldCancelSent'; readonly r
 /** A datagram arrived at a node. These signals occur only if the capture shows both ends of the path. */
 export type TokenArrived = Rec & { readonly kind: 'TokenArrived'; readonly token: Token }
 
-export type McastArrived = Rec & { readonly kind: 'McastArrived'; readonly of: Mcasted }
+export type McastArrived = Rec & { readonly kind: 'McastArrived'; readonly of: SequencedMessage }
 
-export type Passed = Rec & { readonly token: Token; readonly sender: NodeId; readonly dest: NodeId | null }
+export type SentToken = Rec & { readonly token: Token; readonly sender: NodeId; readonly dest: NodeId | null }
 
 /** The observations about one ring. An initial value of 0 or -1 means that nothing was seen yet. */
-export type Watched = Rec & {
+export type ObservedRing = Rec & {
   readonly born: number
   readonly members: List<NodeId>
   readonly entries: List<Entry>
-  readonly tokens: SortedMap<number, Passed>
+  readonly tokens: SortedMap<number, SentToken>
   readonly top: number
   readonly hops: SortedMap<NodeId, number>
   readonly own: SortedMap<NodeId, number>
-  readonly mcasts: SortedMap<number, Mcasted>
+  readonly mcasts: SortedMap<number, SequencedMessage>
   readonly visit: SortedMap<number, number>
   readonly moreOldAt: number
   readonly recovered: number
@@ -118,7 +118,7 @@ export const McastSentShape: RecordShape = {
   kind: 'record',
   name: 'McastSent',
   tag: true,
-  fields: [{ name: 'of', shape: McastedShape }, { name: 'path', shape: { kind: 'int' } }],
+  fields: [{ name: 'of', shape: SequencedMessageShape }, { name: 'path', shape: { kind: 'int' } }],
 }
 
 export const JoinSentShape: RecordShape = {
@@ -163,12 +163,13 @@ export const McastArrivedShape: RecordShape = {
   kind: 'record',
   name: 'McastArrived',
   tag: true,
-  fields: [{ name: 'of', shape: McastedShape }],
+  fields: [{ name: 'of', shape: SequencedMessageShape }],
 }
 
-export const PassedShape: RecordShape = {
+export const SentTokenShape: RecordShape = {
   kind: 'record',
   name: 'Passed',
+  source: 'SentToken',
   tag: false,
   fields: [
     { name: 'token', shape: TokenShape },
@@ -177,19 +178,20 @@ export const PassedShape: RecordShape = {
   ],
 }
 
-export const WatchedShape: RecordShape = {
+export const ObservedRingShape: RecordShape = {
   kind: 'record',
   name: 'Watched',
+  source: 'ObservedRing',
   tag: false,
   fields: [
     { name: 'born', shape: { kind: 'int' } },
     { name: 'members', shape: { kind: 'list', of: { kind: 'node' } } },
     { name: 'entries', shape: { kind: 'list', of: EntryShape } },
-    { name: 'tokens', shape: { kind: 'map', key: { kind: 'int' }, of: PassedShape } },
+    { name: 'tokens', shape: { kind: 'map', key: { kind: 'int' }, of: SentTokenShape } },
     { name: 'top', shape: { kind: 'int' } },
     { name: 'hops', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
     { name: 'own', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
-    { name: 'mcasts', shape: { kind: 'map', key: { kind: 'int' }, of: McastedShape } },
+    { name: 'mcasts', shape: { kind: 'map', key: { kind: 'int' }, of: SequencedMessageShape } },
     { name: 'visit', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
     { name: 'moreOldAt', shape: { kind: 'int' } },
     { name: 'recovered', shape: { kind: 'int' } },
@@ -198,8 +200,8 @@ export const WatchedShape: RecordShape = {
   ],
 }
 
-const Passed$ = maker<Passed>('token', 'sender', 'dest')
-const Watched$ = maker<Watched>(
+const SentToken$ = maker<SentToken>('token', 'sender', 'dest')
+const ObservedRing$ = maker<ObservedRing>(
   'born',
   'members',
   'entries',
@@ -215,7 +217,7 @@ const Watched$ = maker<Watched>(
   'firstPlain',
 )
 
-export function isOld(m: Mcasted): boolean {
+export function isOld(m: SequencedMessage): boolean {
   return m.body.kind === 'Old'
 }
 
@@ -233,14 +235,14 @@ export function sameEntry(a: Entry, b: Entry): boolean {
 export interface WireLawsConfig {}
 
 export interface WireLawsState {
-  readonly rings: SortedMap<Ring, Watched>
-  readonly met: number
+  readonly rings: SortedMap<Ring, ObservedRing>
+  /** ringsSeen */ readonly met: number
   /**
    * The highest ring sequence number in each node's joins. The node has left that ring and all earlier ones permanently.
    */
   readonly leftAt: SortedMap<NodeId, number>
   /** The highest ring sequence number that each node has sent. */
-  readonly said: SortedMap<NodeId, number>
+  /** highestSent */ readonly said: SortedMap<NodeId, number>
   readonly armed: SortedSet<Named>
 }
 
@@ -251,7 +253,7 @@ type WireLawsWork = Work<WireLawsConfig, WireLawsState>
 /** The state before `start`. */
 function fresh(): WireLawsState {
   return {
-    rings: emptyMap<Ring, Watched>(),
+    rings: emptyMap<Ring, ObservedRing>(),
     met: 0,
     leftAt: emptyMap<NodeId, number>(),
     said: emptyMap<NodeId, number>(),
@@ -315,11 +317,11 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
         '137:24',
       ).items.every(s => madeBy(w, s, node)),
   )
-  let next: Watched = alter(w, { hops: merge(w.hops, mapOf<NodeId, number>([[node, token.hop]])) })
+  let next: ObservedRing = alter(w, { hops: merge(w.hops, mapOf<NodeId, number>([[node, token.hop]])) })
   if (x.asked(18, !has(w.tokens, token.hop))) {
     const all = size(w.tokens) < 128 ? w.tokens : keepPairs(w.tokens, (h, p) => h > int(w.top - 64, '141:98'))
     next = alter(next, {
-      tokens: merge(all, mapOf<number, Passed>([[token.hop, Passed$({ token, sender: node, dest })]])),
+      tokens: merge(all, mapOf<number, SentToken>([[token.hop, SentToken$({ token, sender: node, dest })]])),
     })
   }
   if (x.asked(19, token.moreOld)) {
@@ -365,7 +367,7 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
   )
   const fresh2 = holder(w) === node && of2.from === node && of2.seq > countOf(w, w.top)
   x.assert(29, 'sentInOrder', !fresh2 || (get(w.visit, path) ?? 0) <= of2.seq)
-  let next: Watched = w
+  let next: ObservedRing = w
   if (x.asked(30, fresh2)) {
     next = alter(next, { visit: merge(w.visit, mapOf<number, number>([[path, of2.seq]])) })
   }
@@ -373,7 +375,7 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
     const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '203:57') - 512, '203:57')
     const all = edge < 0 ? w.mcasts : keepPairs(w.mcasts, (s, m) => s > edge)
     next = alter(next, {
-      mcasts: merge(all, mapOf<number, Mcasted>([[of2.seq, of2]])),
+      mcasts: merge(all, mapOf<number, SequencedMessage>([[of2.seq, of2]])),
       own: merge(w.own, mapOf<NodeId, number>([[of2.from, Math.max(get(w.own, of2.from) ?? 0, of2.seq)]])),
     })
     if (x.asked(32, isOld(of2))) {
@@ -464,7 +466,7 @@ function noteRingSeq(x: WireLawsWork, node: NodeId, seq: number): void {
 /**
  * Stores a ring's record. At most 32 rings are kept, because no join ends a ring whose members have all crashed.
  */
-function storeRing(x: WireLawsWork, ring: Ring, w: Watched): void {
+function storeRing(x: WireLawsWork, ring: Ring, w: ObservedRing): void {
   const { state } = x
   if (x.asked(2, !has(state.rings, ring))) {
     state.met = x.wrote(3, int(state.met + 1, '322:20'))
@@ -490,17 +492,17 @@ function forget(x: WireLawsWork): void {
   )
 }
 
-function watched({ state }: WireLawsReading, ring: Ring): Watched {
+function watched({ state }: WireLawsReading, ring: Ring): ObservedRing {
   return get(state.rings, ring) ??
-    Watched$({
+    ObservedRing$({
       born: state.met,
       members: List.of<NodeId>(),
       entries: List.of<Entry>(),
-      tokens: emptyMap<number, Passed>(),
+      tokens: emptyMap<number, SentToken>(),
       top: -1,
       hops: emptyMap<NodeId, number>(),
       own: emptyMap<NodeId, number>(),
-      mcasts: emptyMap<number, Mcasted>(),
+      mcasts: emptyMap<number, SequencedMessage>(),
       visit: emptyMap<number, number>(),
       moreOldAt: 0,
       recovered: 0,
@@ -514,21 +516,21 @@ function mayBeOf(node: NodeId, members: List<NodeId>): boolean {
 }
 
 /** Whether `node` may have been sent the token of this hop. */
-function mayHold(w: Watched, hop: number, node: NodeId): boolean {
+function mayHold(w: ObservedRing, hop: number, node: NodeId): boolean {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return true
   return given2.dest === null || given2.dest === node
 }
 
 /** Returns the receiver of the highest token seen. */
-function holder(w: Watched): NodeId | null {
+function holder(w: ObservedRing): NodeId | null {
   const given2 = get(w.tokens, w.top)
   if (given2 === null) return null
   return size(w.members) !== 0 ? turnOf(w.members, int(w.top + 1, '103:65')) : given2.dest
 }
 
 /** Returns the `seq` of the token of this hop, or -1 if that token is unknown. */
-function countOf(w: Watched, hop: number): number {
+function countOf(w: ObservedRing, hop: number): number {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return -1
   return given2.token.seq
@@ -538,36 +540,36 @@ function countOf(w: Watched, hop: number): number {
  * Returns the hop up to which all sequence numbers belong to encapsulated old messages. A member stays in Recovery for its first
  * four visits, and for four more after a token with `moreOld`.
  */
-function recoveryUntil(w: Watched): number {
+function recoveryUntil(w: ObservedRing): number {
   return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '116:76')
 }
 
-function isSame(w: Watched, token: Token, node: NodeId): boolean {
+function isSame(w: ObservedRing, token: Token, node: NodeId): boolean {
   const given2 = get(w.tokens, token.hop)
   if (given2 === null) return true
   return same(given2.token, token) && given2.sender === node
 }
 
 /** Tests whether the token's `seq` is at least that of earlier hops, and at most that of later ones. */
-function inLine(w: Watched, token: Token): boolean {
+function inLine(w: ObservedRing, token: Token): boolean {
   if (token.hop > w.top) {
     return countOf(w, w.top) <= token.seq
   }
   return pairs(w.tokens).every(([h, p]) => h < token.hop ? p.token.seq <= token.seq : p.token.seq >= token.seq)
 }
 
-function madeBy(w: Watched, seq: number, node: NodeId): boolean {
+function madeBy(w: ObservedRing, seq: number, node: NodeId): boolean {
   const m = get(w.mcasts, seq)
   if (m === null) return true
   return m.from === node
 }
 
-function sentAs(w: Watched, token: Token): boolean {
+function sentAs(w: ObservedRing, token: Token): boolean {
   return same(valueAt(w.tokens, token.hop, '180:52').token, token)
 }
 
 /** These return the originator's previous and next message, if all messages in between were captured. */
-function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
+function lastBefore(all: SortedMap<number, SequencedMessage>, of2: SequencedMessage): SequencedMessage | null {
   let seq: number = int(of2.seq - 1, '227:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
     round(turn, 2000, '228:5')
@@ -576,7 +578,7 @@ function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | nu
   return get(all, seq)
 }
 
-function firstAfter(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
+function firstAfter(all: SortedMap<number, SequencedMessage>, of2: SequencedMessage): SequencedMessage | null {
   let seq: number = int(of2.seq + 1, '232:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
     round(turn, 2000, '233:5')
@@ -585,7 +587,7 @@ function firstAfter(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | nu
   return get(all, seq)
 }
 
-function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId): boolean {
+function isOfAnother(all: SortedMap<number, SequencedMessage>, seq: number, node: NodeId): boolean {
   const m = get(all, seq)
   if (m === null) return false
   return m.from !== node
@@ -594,11 +596,11 @@ function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId)
 /**
  * Only an announced continuation is required. An unannounced one is allowed, since a message may have begun on an older ring.
  */
-function isContinued(first2: Mcasted | null, second: Mcasted | null): boolean {
+function isContinued(first2: SequencedMessage | null, second: SequencedMessage | null): boolean {
   return goesOn(first2) === 0 || second === null || continues(second) === goesOn(first2)
 }
 
-function goesOn(m: Mcasted | null): number {
+function goesOn(m: SequencedMessage | null): number {
   if (m === null) return 0
   const it = m.body
   if (it.kind === 'Packet') {
@@ -608,7 +610,7 @@ function goesOn(m: Mcasted | null): number {
   return 0
 }
 
-function continues(m: Mcasted | null): number {
+function continues(m: SequencedMessage | null): number {
   if (m === null) return 0
   const it = m.body
   if (it.kind === 'Packet') {
@@ -683,10 +685,15 @@ const sites: readonly Site[] = [
 
 const rules: Rules<WireLawsConfig, WireLawsState> = {
   state: [
-    { name: 'rings', shape: { kind: 'map', key: RingShape, of: WatchedShape }, durable: false },
-    { name: 'met', shape: { kind: 'int' }, durable: false },
+    { name: 'rings', shape: { kind: 'map', key: RingShape, of: ObservedRingShape }, durable: false },
+    { name: 'met', source: 'ringsSeen', shape: { kind: 'int' }, durable: false },
     { name: 'leftAt', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
-    { name: 'said', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    {
+      name: 'said',
+      source: 'highestSent',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } },
+      durable: false,
+    },
   ],
   fresh,
   react,
@@ -722,3 +729,9 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Passed = SentToken
+export const PassedShape = SentTokenShape
+export type Watched = ObservedRing
+export const WatchedShape = ObservedRingShape

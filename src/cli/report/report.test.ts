@@ -114,7 +114,7 @@ describe('a report of a running node, a stopped node and an absent one', () => {
   test('show draws the traces, a window of them, or the logs', async () => {
     const drawn = async (...words) => (await muster('show', ...words, '--report', 'shiviz')).stdout
     const whole = await drawn(at('night.tar.gz'))
-    expect(whole).toMatch(/node 2: starts.*emits Run\(start of web.*node 2: stops/s)
+    expect(whole).toMatch(/node 2: starts.*emits RunAgent\(start of web.*node 2: stops/s)
     expect((await drawn(at('night.tar.gz'), '--all-steps')).length).toBeGreaterThan(whole.length)
     const { period } = await jsonOf('conform', at('beta'))
     const end = await drawn(...segmentsIn(at('beta/traces/node')), '--since', `@${period.until}`)

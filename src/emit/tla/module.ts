@@ -105,9 +105,10 @@ function ambiguous(named: readonly TaggedRecord[]): Set<string> {
   for (const one of named)
     for (const other of named) {
       if (one.name === other.name || one.fields.length !== other.fields.length) continue
-      const types = new Map(other.fields.map(field => [field.name, show(field.shape)]))
+      const types = new Map(other.fields.map(field => [field.name, show(field.shape, declared => declared.name)]))
       const names = one.fields.every(field => types.has(field.name))
-      if (names && one.fields.some(field => types.get(field.name) !== show(field.shape))) found.add(one.name)
+      if (names && one.fields.some(field => types.get(field.name) !== show(field.shape, declared => declared.name)))
+        found.add(one.name)
     }
   return found
 }

@@ -42,7 +42,7 @@ export function before(type: Type, module: Module): string {
   if (type.kind === 'view') return before({ kind: 'node' }, module)
   const known = orders.get(module) ?? new Map<string, string>()
   orders.set(module, known)
-  const title = isNumber(type) ? 'number' : show(type)
+  const title = isNumber(type) ? 'number' : show(type, one => one.name)
   const found = known.get(title)
   if (found !== undefined) return found
   const name = module.names.claim(`Before_${title.replace(/[^A-Za-z0-9]+/g, '_').replace(/_$/, '')}`)

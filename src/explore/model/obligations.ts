@@ -1,7 +1,7 @@
 import { key, SortedMap, type Value } from '../../core/value.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import { partsOf } from '../../lang/interpret/walk.ts'
-import type { TExpr, TProperty, TRange } from '../../lang/typed.ts'
+import type { Slot, TExpr, TProperty, TRange } from '../../lang/typed.ts'
 import type { Obligation, View } from './closed.ts'
 import { show } from './difference.ts'
 
@@ -25,7 +25,7 @@ export function obligationsOf(
       .filter(choice => !goal || holds(condition, view, choice))
       .map(choice => ({
         key: slots.map(({ slot }) => key(choice[slot])).join(),
-        instance: slots.map(({ name, slot }) => `${name} = ${show(choice[slot])}`).join(', '),
+        instance: slots.map(one => bindingText(one, choice)).join(', '),
         met: later => !later.settled || holds(goal ?? condition, later, choice),
       }))
   }
@@ -51,15 +51,16 @@ export function witnessOf(
       for (const choice of choices(expr.ranges, outer)) {
         if (value(expr.body, choice) !== isNo) continue
         const named = expr.ranges.flatMap(range => range.slots).filter(one => one.name !== '_')
-        return [
-          ...named.map(({ name, slot }) => `${name} = ${show(choice[slot])}`),
-          ...(isNo ? [] : refuting(expr.body, choice)),
-        ]
+        return [...named.map(one => bindingText(one, choice)), ...(isNo ? [] : refuting(expr.body, choice))]
       }
       return []
     }
     return refuting(condition, {}).join(', ') || undefined
   }
+}
+
+function bindingText({ name, slot, type }: Slot, choice: Choice): string {
+  return `${name} = ${show(choice[slot], type.kind === 'view' ? undefined : type)}`
 }
 
 /** The names that `is` binds are unknown when the operands are evaluated apart. */

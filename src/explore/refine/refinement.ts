@@ -139,7 +139,7 @@ class Refinement {
 
   #shown(value: number): string[] {
     const mapped = this.#values.at(value)
-    return 'breach' in mapped ? [] : mapped.values.items.map(show)
+    return 'breach' in mapped ? [] : mapped.values.items.map(one => show(one))
   }
 
   #pathTo(last: number, action: number): number[] {

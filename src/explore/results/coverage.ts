@@ -1,4 +1,5 @@
 import type { AnyMachine } from '../../core/machine.ts'
+import { sourceNameOf } from '../../core/source-names.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type Budget, budgetIndex, type Parts } from '../state/parts.ts'
 import type { Sites } from '../state/sites.ts'
@@ -112,7 +113,7 @@ export function neverFired({ parts, fired, model }: Space): string[] {
     ...(model.initial && fired[kindOf.initial] === 0 ? ['`initially` allows no initial state'] : []),
     ...(world.clocks && fired[kindOf.tick] === 0 ? ['a tick never passed'] : []),
     ...(world.gone && fired[kindOf.leave] === 0 ? ['no node ever left'] : []),
-    ...unasked.map(one => `operator ${one.signal.name} never happened`),
+    ...unasked.map(one => `operator ${sourceNameOf(one.signal)} never happened`),
     ...[...parts.unheard].map(name => `${name} never arrived: the world has no \`links\``),
   ]
 }

@@ -1,5 +1,6 @@
 import type { AnyMachine, MachineState, Named } from '../../core/machine.ts'
 import type { Field, Shape } from '../../core/shape.ts'
+import { sourceNameIn, sourceNameOf } from '../../core/source-names.ts'
 import type { SortedMap } from '../../core/value.ts'
 import type { Inboxes } from '../state/inbox.ts'
 import type { Locals } from '../state/locals.ts'
@@ -63,24 +64,26 @@ function* ofMachines(machines: readonly AnyMachine[], states: readonly MachineSt
   for (const [i, { name, state, timers }] of machines.entries()) {
     yield* ofFields(name, state, states[i])
     for (const timer of states[i]?.armed ?? [])
-      yield* ofFields(`timer ${name}.${timer.kind}`, fieldsOf(timers, timer), timer)
+      yield* ofFields(`timer ${name}.${sourceNameIn(timers, timer.kind)}`, fieldsOf(timers, timer), timer)
   }
 }
 
-function* ofInbox(inbox: Inboxes, { inputs }: Locals, id: number): Generator<Growth> {
+function* ofInbox(inbox: Inboxes, { inputs, node }: Locals, id: number): Generator<Growth> {
   const counts = new Map<string, number>()
   for (const letter of inbox.contents(id)) {
     const { input } = inputs.at(inbox.input(letter))
     if (input.kind === 'message') counts.set(input.message.kind, (counts.get(input.message.kind) ?? 0) + 1)
   }
-  for (const [kind, reached] of counts) yield { what: `${kind} messages in flight`, measure: 'size', reached }
+  const known = node.stack.machines.flatMap(one => one.receives)
+  for (const [kind, reached] of counts)
+    yield { what: `${sourceNameIn(known, kind)} messages in flight`, measure: 'size', reached }
 }
 
 function* ofMessage({ inputs, node }: Locals, id: number): Generator<Growth> {
   const { input } = inputs.at(id)
   if (input.kind !== 'message') return
   const known = node.stack.machines.flatMap(one => one.receives)
-  yield* ofFields(`message ${input.message.kind}`, fieldsOf(known, input.message), input.message)
+  yield* ofFields(`message ${sourceNameIn(known, input.message.kind)}`, fieldsOf(known, input.message), input.message)
 }
 
 function fieldsOf(among: readonly { name: string; fields: readonly Field[] }[], { kind }: Named): readonly Field[] {
@@ -102,7 +105,7 @@ function* ofFields(owner: string, fields: readonly Field[], record: unknown): Ge
       if (shape.kind === 'list' || shape.kind === 'enum') size += inner.length
       for (const part of inner) waiting.push(part)
     }
-    const what = `${owner}.${field.name}`
+    const what = `${owner}.${sourceNameOf(field)}`
     yield { what, measure: 'size', reached: size }
     yield { what, measure: 'value', reached: number }
   }

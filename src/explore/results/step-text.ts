@@ -1,7 +1,8 @@
 import type { Input } from '../../core/machine.ts'
+import { stateShape } from '../../core/source-names.ts'
 import { writeDuration } from '../../lang/literals.ts'
 import type { ClosedAct, ClosedModel } from '../model/closed.ts'
-import { difference, show } from '../model/difference.ts'
+import { difference, showIn } from '../model/difference.ts'
 import type { Clock } from '../state/clock.ts'
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
@@ -19,29 +20,29 @@ function actionText(parts: Parts, before: Int32Array, { kind, node, arg, next }:
   const { nodes, operators } = parts.model
   const { kills } = parts.model.world
   const id = nodes[node]?.self ?? node + 1
-  const input = () => (parts.locals[node] as Locals).inputs.at(arg).input
+  const input = () => inputText(parts.model, node, (parts.locals[node] as Locals).inputs.at(arg).input)
   const into = entering(parts, before, next, node)
   const link = () => `link ${nodes[Math.floor(arg / nodes.length)]?.self} → ${nodes[arg % nodes.length]?.self}`
   switch (actionKinds[kind]) {
     case 'deliver':
-      return `node ${id}: receives ${inputText(input())}${into}`
+      return `node ${id}: receives ${input()}${into}`
     case 'deliverAndKeep':
-      return `node ${id}: receives ${inputText(input())}, which the network will deliver again${into}`
+      return `node ${id}: receives ${input()}, which the network will deliver again${into}`
     case 'lose':
-      return `${inputText(input())} to ${id} is lost`
+      return `${input()} to ${id} is lost`
     case 'timer':
-      return `node ${id}: ${inputText(input())}${into}`
+      return `node ${id}: ${input()}${into}`
     case 'operator':
-      return `node ${id}: ${operators[arg] ? inputText(operators[arg].input) : '?'}${into}`
+      return `node ${id}: ${operators[arg] ? inputText(parts.model, node, operators[arg].input) : '?'}${into}`
     case 'crash':
       return `node ${id} ${kills ? 'is killed' : 'crashes'}`
     case 'drop':
-      return `${inputText(input())} to ${id} is lost, since one end is down`
+      return `${input()} to ${id} is lost, since one end is down`
     case 'leave':
       return `node ${id} shuts down as announced`
     case 'crashWithin':
-      if (kills) return `node ${id} is killed while handling ${inputText(input())}, after saving the step`
-      return `node ${id} crashes while handling ${inputText(input())}: stored state survives, unsent messages are lost`
+      if (kills) return `node ${id} is killed while handling ${input()}, after saving the step`
+      return `node ${id} crashes while handling ${input()}: stored state survives, unsent messages are lost`
     case 'restart':
       return `node ${id} starts${into}`
     case 'reboot':
@@ -69,7 +70,7 @@ function actionText(parts: Parts, before: Int32Array, { kind, node, arg, next }:
     case 'initial': {
       if (!parts.model.initial) return 'all nodes start'
       const chosen = chosenBy(parts.model.initial, arg)
-      return `initially ${chosen.map(one => `${inputText(one.input)} at ${nodes[one.node]?.self}`).join(', ')}`
+      return `initially ${chosen.map(one => `${inputText(parts.model, one.node, one.input)} at ${nodes[one.node]?.self}`).join(', ')}`
     }
     case 'tick':
       return tickText(parts, before, arg)
@@ -79,7 +80,8 @@ function actionText(parts: Parts, before: Int32Array, { kind, node, arg, next }:
 }
 
 /** Describes an action of the schedule. */
-export function actText({ nodes }: ClosedModel, act: ClosedAct): string {
+export function actText(model: ClosedModel, act: ClosedAct): string {
+  const { nodes } = model
   const id = (node: number) => nodes[node]?.self
   switch (act.kind) {
     case 'heal':
@@ -99,7 +101,7 @@ export function actText({ nodes }: ClosedModel, act: ClosedAct): string {
     case 'resume':
       return `node ${id(act.node)} resumes`
     case 'run':
-      return `node ${id(act.node)}: ${inputText(act.input)}`
+      return `node ${id(act.node)}: ${inputText(model, act.node, act.input)}`
   }
 }
 
@@ -131,12 +133,12 @@ export function changesOf(parts: Parts, before: Int32Array, after: Int32Array): 
     const { machines } = locals.node.stack
     for (const [m, machine] of machines.entries()) {
       const prefix = `node ${locals.node.self} ${machines.length > 1 ? `${machine.name}.` : ''}`
-      found.push(...difference(was.state[m], is.state[m]).map(text => `${prefix}${text}`))
+      found.push(...difference(was.state[m], is.state[m], '', stateShape(machine)).map(text => `${prefix}${text}`))
     }
   }
   const [was, is] = [before, after].map(state => parts.monitors.at(state[parts.monitorAt] as number))
   for (const [m, { machine }] of parts.model.monitors.entries())
-    found.push(...difference(was?.[m], is?.[m]).map(text => `${machine.name}.${text}`))
+    found.push(...difference(was?.[m], is?.[m], '', stateShape(machine)).map(text => `${machine.name}.${text}`))
   return found
 }
 
@@ -145,16 +147,17 @@ function spaced(name: string): string {
   return name.replace(/([a-z0-9])([A-Z])/g, '$1 $2').toLowerCase()
 }
 
-function inputText(input: Input): string {
+function inputText({ nodes }: ClosedModel, node: number, input: Input): string {
+  const machines = nodes[node]?.stack.machines ?? []
   switch (input.kind) {
     case 'start':
       return 'its start'
     case 'message':
-      return `${show(input.message)} from ${input.from}`
+      return `${showIn(machines, input.message)} from ${input.from}`
     case 'signal':
-      return show(input.signal)
+      return showIn(machines, input.signal)
     case 'timer':
-      return `${spaced(input.timer.kind)}${show(input.timer).slice(input.timer.kind.length)}`
+      return showIn(machines, input.timer).replace(/^\w+/, spaced)
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Named } from '../../core/machine.ts'
+import type { Node } from '../../core/stack.ts'
 import { signalsAfterKill } from '../../lang/typed.ts'
-import { show } from '../model/difference.ts'
+import { showIn } from '../model/difference.ts'
 import type { Inboxes } from '../state/inbox.ts'
 import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
 import { budgetIndex, type Parts } from '../state/parts.ts'
@@ -52,7 +53,7 @@ export class Kills {
           ...emptyOutcome,
           ...(outcome.chosen !== undefined && { chosen: outcome.chosen }),
           passed,
-          why: lossText(emitted.slice(received), given),
+          why: lossText((locals[node] as Locals).node, emitted.slice(received), given),
         })
       }
   }
@@ -112,7 +113,7 @@ export class Kills {
   }
 }
 
-function lossText(missed: readonly Named[], given: readonly Named[]): string {
-  const list = (signals: readonly Named[]) => signals.map(one => show(one)).join(', ')
+function lossText({ stack }: Node, missed: readonly Named[], given: readonly Named[]): string {
+  const list = (signals: readonly Named[]) => signals.map(one => showIn(stack.machines, one)).join(', ')
   return `its application ${given.length > 0 ? `has given ${list(given)}, but ` : ''}misses ${list(missed)}`
 }

@@ -1,4 +1,5 @@
 import type { RecordShape } from '../../core/shape.ts'
+import { sourceNameOf } from '../../core/source-names.ts'
 import type { Ident, ModelPart } from '../tree.ts'
 import {
   type FairKind,
@@ -11,7 +12,6 @@ import {
 } from '../typed.ts'
 import { didYouMean, report, type Scope } from './context.ts'
 import { recordNamed } from './names.ts'
-import { sourceNameOf } from './source-names.ts'
 
 type Where = Pick<Scope, 'program' | 'module'>
 

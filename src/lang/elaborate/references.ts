@@ -13,7 +13,7 @@ import { inFlightExpr } from './in-flight.ts'
 import { qualifyFields } from './monitor-reads.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
-import { declaredAs, isNamed, memberName, named, sourceNameOf } from './source-names.ts'
+import { declaredAs, isNamed, memberName, named } from './source-names.ts'
 import { bool, duration, fits, isUnknown, nodeId, optionOf, show, unknown } from './types.ts'
 import { dotOfView, groupNamed, predefinedNames } from './views.ts'
 
@@ -145,14 +145,12 @@ function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefi
   const [exact, another] = found.filter(one => one.cases.some(c => c.name === name.text))
   if (exact && !another) return exact
   if (found.length > 1)
-    report(scope, 'MU025', name.span, `\`${name.text}\` is a case of ${found.map(show).join(' and ')}`)
+    report(scope, 'MU025', name.span, `\`${name.text}\` is a case of ${found.map(one => show(one)).join(' and ')}`)
   return found[0]
 }
 
 export function asFields(params: readonly Slot[]): { readonly name: string; readonly shape: Type }[] {
-  return params.map(one =>
-    withDefault(declaredAs({ name: one.name, shape: one.type }, { source: sourceNameOf(one) }), defaultOf(one)),
-  )
+  return params.map(one => withDefault(declaredAs({ name: one.name, shape: one.type }, one), defaultOf(one)))
 }
 
 /**

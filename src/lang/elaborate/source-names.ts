@@ -1,3 +1,5 @@
+import type { Declared } from '../../core/shape.ts'
+import { sourceNameOf } from '../../core/source-names.ts'
 import type { Ident } from '../tree.ts'
 import type { Scope } from './context.ts'
 
@@ -5,28 +7,17 @@ import type { Scope } from './context.ts'
 
 type Where = Pick<Scope, 'program' | 'module'>
 
-const sourceNames = new WeakMap<object, string>()
-
 /** Records the source name of a typed declaration, if it has one. */
-export function declaredAs<T extends object>(declaration: T, name: Pick<Ident, 'source'> | undefined): T {
-  if (name?.source !== undefined) sourceNames.set(declaration, name.source)
-  return declaration
+export function declaredAs<T extends object>(declaration: T, name: Partial<Declared> | undefined): T {
+  return name?.source === undefined ? declaration : Object.assign(declaration, { source: name.source })
 }
 
-export function sourceNameOf(declaration: { readonly name: string }): string {
-  return sourceNames.get(declaration) ?? declaration.name
-}
-
-export function isNamed(declaration: { readonly name: string }, text: string): boolean {
-  return declaration.name === text || sourceNames.get(declaration) === text
+export function isNamed(declaration: Declared, text: string): boolean {
+  return declaration.name === text || declaration.source === text
 }
 
 /** The declaration that a reference means. */
-export function named<T extends { readonly name: string }>(
-  where: Where,
-  all: readonly T[],
-  name: Ident,
-): T | undefined {
+export function named<T extends Declared>(where: Where, all: readonly T[], name: Ident): T | undefined {
   const found = all.find(one => isNamed(one, name.text))
   if (found) noteReference(where, name, sourceNameOf(found))
   return found

@@ -1,4 +1,5 @@
-import type { EnumShape, Field, RecordShape, Shape } from '../../core/shape.ts'
+import type { Declared, EnumShape, Field, RecordShape, Shape } from '../../core/shape.ts'
+import { sourceNameOf } from '../../core/source-names.ts'
 import type { Type } from '../typed.ts'
 
 /** The error type, given to an expression whose error has been reported. It is compatible with every type, to avoid follow-up errors. */
@@ -24,25 +25,25 @@ export function isUnknown(type: Type): boolean {
 }
 
 /** Prints a type in source syntax. */
-export function show(type: Type): string {
+export function show(type: Type, nameOf: (declared: Declared) => string = sourceNameOf): string {
   switch (type.kind) {
     case 'int':
       return type.min === undefined && type.max === undefined ? 'int' : `${type.min ?? ''}..${type.max ?? ''}`
     case 'node':
       return 'Node'
     case 'option':
-      return `${show(type.of)}?`
+      return `${show(type.of, nameOf)}?`
     case 'set':
     case 'list':
-      return `${type.kind}<${show(type.of)}>`
+      return `${type.kind}<${show(type.of, nameOf)}>`
     case 'map':
-      return `map<${show(type.key)}, ${show(type.of)}>`
+      return `map<${show(type.key, nameOf)}, ${show(type.of, nameOf)}>`
     case 'view':
       return `node with ${type.machines.join(', ')}`
     case 'opaque':
     case 'record':
     case 'enum':
-      return type.name
+      return nameOf(type)
     default:
       return type.kind
   }

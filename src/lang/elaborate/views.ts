@@ -2,7 +2,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import type { Expr, Ident } from '../tree.ts'
 import type { TExpr, TMachine, Type } from '../typed.ts'
 import { didYouMean, failed, report, type Scope } from './context.ts'
-import { declaredAs, isNamed, named, sourceNameOf } from './source-names.ts'
+import { declaredAs, isNamed, named } from './source-names.ts'
 import { bool, listOf, nodeId, setOf, show } from './types.ts'
 
 /** The predefined names in a property. */
@@ -121,9 +121,7 @@ const configTypes = new WeakMap<TMachine, RecordShape>()
 function configType(machine: TMachine): RecordShape {
   const known = configTypes.get(machine)
   if (known) return known
-  const fields = machine.config.map(one =>
-    declaredAs({ name: one.name, shape: one.shape }, { source: sourceNameOf(one) }),
-  )
+  const fields = machine.config.map(one => declaredAs({ name: one.name, shape: one.shape }, one))
   const made: RecordShape = { kind: 'record', name: `configuration of ${machine.name}`, tag: false, fields }
   configTypes.set(machine, made)
   return made

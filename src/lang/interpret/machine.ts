@@ -1,7 +1,7 @@
 import { hasRange } from '../../core/fits.ts'
 import { type AnyMachine, Breach, type Context, type NodeId } from '../../core/machine.ts'
 import { configure, copied, firstState, type Reaction, type Rules, type Settings, takeStep } from '../../core/reduce.ts'
-import type { Shape } from '../../core/shape.ts'
+import type { Field, Shape } from '../../core/shape.ts'
 import { SortedSet, type Value } from '../../core/value.ts'
 import type { Given } from '../../core/work.ts'
 import { memberIndex } from '../positions.ts'
@@ -46,13 +46,12 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
     name: machine.name,
     module: machine.module,
     hash: machine.hash,
-    config: machine.config.map(({ name, shape, initial }) => ({ name, shape, optional: initial !== undefined })),
+    config: machine.config.map(field => ({ ...declared(field), optional: field.initial !== undefined })),
     phases: machine.phases,
-    state: machine.state.map(({ name, shape, durable, phases }) => ({
-      name,
-      shape,
-      durable,
-      ...(phases && { phases }),
+    state: machine.state.map(field => ({
+      ...declared(field),
+      durable: field.durable,
+      ...(field.phases && { phases: field.phases }),
     })),
     timers: machine.timers.map(timer => timer.shape),
     receives: inputsOf(machine, 'message'),
@@ -62,6 +61,10 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
     sites: machine.sites,
     ...(choice && { choosesAt: `${choice.file ?? machine.file}:${choice.line}` }),
   }
+}
+
+function declared({ name, source, shape }: Field): Field {
+  return { name, ...(source !== undefined && { source }), shape }
 }
 
 /** The world delivers `on crash at node` to a monitor as this signal, whose name no spec can declare. */

@@ -1,6 +1,7 @@
 import type { Field, Shape } from '../../core/shape.ts'
+import { sourceNameOf } from '../../core/source-names.ts'
 import { defaultOf } from '../../lang/defaults.ts'
-import { isNamed, sourceNameOf } from '../../lang/elaborate/source-names.ts'
+import { isNamed } from '../../lang/elaborate/source-names.ts'
 import type { TField, TModule, Type } from '../../lang/typed.ts'
 
 /** A field, a parameter or a setting. */

@@ -1,5 +1,5 @@
 import { Breach } from '../../../../src/core/machine.ts'
-import { show } from '../../../../src/explore/model/difference.ts'
+import { showIn } from '../../../../src/explore/model/difference.ts'
 import { listed } from '../../../../src/report/check-text.ts'
 import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
 import { type Claim, claimsOf, type Subject } from './claims.ts'
@@ -40,7 +40,7 @@ export function neverSent(step: Step): Rejection {
   return rejectionAt(step, {
     why: `node ${got?.from} has sent no such message to node ${step.node.self}`,
     expected: `a message that node ${got?.from} sent before`,
-    found: show(got?.message),
+    found: got ? showIn(step.node.stack.machines, got.message) : 'None',
   })
 }
 
@@ -84,7 +84,8 @@ function unconfirmedSignals({ model, history }: Subject): string[] {
       local = local.next
     ) {
       if (typeof local.step.action === 'string' || !isStart(steps[local.at + 1] as Step)) continue
-      const signals = local.signals.filter(one => monitored.has(one.kind)).map(one => show(one))
+      const { machines } = local.step.node.stack
+      const signals = local.signals.filter(one => monitored.has(one.kind)).map(one => showIn(machines, one))
       if (signals.length > 0)
         notes.push(
           `whether the application of node ${node} received ${listed(signals, 4)} of ${locationOf(local.step)}, the last step before a crash`,

@@ -1,9 +1,9 @@
 import { key, same } from '../../../../src/core/value.ts'
-import { show } from '../../../../src/explore/model/difference.ts'
+import { showField } from '../../../../src/explore/model/difference.ts'
 import { siteOf } from '../properties.ts'
 import { type History, locationOf, type Step } from './history.ts'
 import type { LocalState } from './local-states.ts'
-import { type Cut, type Failure, fieldOf, formatMonitor, type Observer } from './observer.ts'
+import { type Cut, type Failure, fieldOf, type Observer } from './observer.ts'
 import type { Order } from './order.ts'
 
 /** The result for an invariant or a monitor over the interleavings that the traces allow. */
@@ -114,17 +114,18 @@ export class Lattice {
   }
 
   #failure(cut: Cut): Failure {
-    const { property, fields, monitors } = this.#observer.claim
+    const { property, fields } = this.#observer.claim
     if (!property) return cut.failed as Failure
     const nodes = cut.locals.flatMap(local => {
       const values = fields.flatMap(({ machine, name }) => {
         const value = fieldOf(local, machine, name)
-        return value === undefined ? [] : [`${name} = ${show(value)}`]
+        const owner = local.step.node.stack.machines.find(one => one.name === machine)
+        return owner && value !== undefined ? [showField(owner, name, value).join(' = ')] : []
       })
       const text = [...(local.up ? [] : ['down']), ...new Set(values)].join(', ')
       return text ? [`node ${local.step.node.self}: ${text} (${locationOf(local.step)})`] : []
     })
-    const seen = [...nodes, ...cut.monitors.map((state, i) => formatMonitor(monitors[i] ?? '', state))].join('; ')
+    const seen = [...nodes, ...this.#observer.monitorTexts(cut)].join('; ')
     return { property: property.name, why: property.text, site: siteOf(property), seen }
   }
 }

@@ -1,4 +1,5 @@
 import type { Named, NodeId } from '../../../../src/core/machine.ts'
+import { nameIn } from '../../../../src/core/source-names.ts'
 import type { Node, NodeState, NodeStep } from '../../../../src/core/stack.ts'
 import { key } from '../../../../src/core/value.ts'
 import type { OutsideInput } from '../../../../src/trace/events.ts'
@@ -77,10 +78,10 @@ export function rejectionAt(step: Step, more: Pick<Rejection, 'why'> & Partial<R
   }
 }
 
-function describeInput({ action }: Step): string {
+function describeInput({ action, node }: Step): string {
   if (typeof action === 'string') return action
   const { input } = action
-  if (input.kind === 'message') return `${input.message.kind} from ${input.from}`
-  if (input.kind === 'signal') return `the signal ${input.signal.kind}`
-  return input.kind === 'timer' ? `the timer ${input.timer.kind}` : 'start'
+  if (input.kind === 'message') return `${nameIn(node.stack.machines, input.message)} from ${input.from}`
+  if (input.kind === 'signal') return `the signal ${nameIn(node.stack.machines, input.signal)}`
+  return input.kind === 'timer' ? `the timer ${nameIn(node.stack.machines, input.timer)}` : 'start'
 }

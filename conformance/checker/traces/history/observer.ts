@@ -1,7 +1,7 @@
 import { type AnyMachine, Breach, type MachineState, type NodeId, type Site } from '../../../../src/core/machine.ts'
 import { environment } from '../../../../src/explore/model/close.ts'
 import type { View } from '../../../../src/explore/model/closed.ts'
-import { show } from '../../../../src/explore/model/difference.ts'
+import { showField, showIn } from '../../../../src/explore/model/difference.ts'
 import { type Environment, evaluate } from '../../../../src/lang/interpret/evaluate.ts'
 import type { TExpr } from '../../../../src/lang/typed.ts'
 import type { Claim } from './claims.ts'
@@ -94,6 +94,11 @@ export class Observer {
     return evaluate(condition, this.environment, file) === true
   }
 
+  /** The state of each monitor in a cut, for a report. */
+  monitorTexts(cut: Cut): string[] {
+    return this.#monitors.map(({ machine }, i) => formatMonitor(machine, cut.monitors[i] as MachineState))
+  }
+
   #stepMonitors(cut: Cut, local: LocalState): Cut {
     if (!this.isMonitored(local)) return cut
     const [monitors, at] = [[...cut.monitors], local.step.node.self]
@@ -107,8 +112,8 @@ export class Observer {
           failed ??= {
             property: refused.property,
             site: machine.sites[refused.site],
-            why: `the monitor ${machine.name} rejects ${show(signal)} at node ${at}`,
-            seen: formatMonitor(machine.name, monitors[i] as MachineState),
+            why: `the monitor ${machine.name} rejects ${showIn([machine], signal)} at node ${at}`,
+            seen: formatMonitor(machine, monitors[i] as MachineState),
           }
         monitors[i] = state
       }
@@ -139,8 +144,8 @@ export function fieldOf(local: LocalState, machine: string, name: string): unkno
   return (local.state[machineIndex(local, machine)] as unknown as Fields | undefined)?.[name]
 }
 
-export function formatMonitor(name: string, { armed: _, ...fields }: MachineState): string {
+function formatMonitor(machine: AnyMachine, { armed: _, ...fields }: MachineState): string {
   return Object.entries(fields)
-    .map(([field, value]) => `${name}.${field} = ${show(value)}`)
+    .map(([field, value]) => `${machine.name}.${showField(machine, field, value).join(' = ')}`)
     .join(', ')
 }

@@ -77,11 +77,11 @@ function checkersOf(
 ): RuleChecker[] {
   const { stack } = node
   const has = (name: string): boolean => header.observes !== undefined && stack.machines.some(one => one.name === name)
-  if (!header.observed) return [timerRules(false, now, tally)]
+  if (!header.observed) return [timerRules(stack, false, now, tally)]
   const isDaemon = header.model === undefined
   const ofHost = [
     outputRules(stack, header, now, tally),
-    timerRules(true, now, tally),
+    timerRules(stack, true, now, tally),
     ...(has('Votequorum') ? [settingRules(header, configOf(node, 'Votequorum') as VotequorumConfig)] : []),
     ...(has('Cpg') ? [deliveryRules()] : []),
     ...(has('TicketWriter') ? [ticketRules(has('ManualTicket'))] : []),

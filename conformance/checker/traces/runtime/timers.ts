@@ -1,5 +1,6 @@
 import type { Named, Remaining } from '../../../../src/core/machine.ts'
-import type { NodeState } from '../../../../src/core/stack.ts'
+import { sourceNameIn } from '../../../../src/core/source-names.ts'
+import type { NodeState, Stack } from '../../../../src/core/stack.ts'
 import { key } from '../../../../src/core/value.ts'
 import { countPause, type Fault, lateSlack, type Moment, type RuleChecker, type Taken, type Tally } from './rules.ts'
 
@@ -22,7 +23,7 @@ const earlySlack = 5
  * `notEarly`, `notOverdue` and `timeLeft`. Without observations, any delay may be a pause, so a timer is overdue only when it is overtaken
  * by one that was armed after it was due. Timers that were armed before the trace begins are not checked.
  */
-export function timerRules(observed: boolean, now: Readonly<Moment>, tally: Tally): RuleChecker {
+export function timerRules(stack: Stack, observed: boolean, now: Readonly<Moment>, tally: Tally): RuleChecker {
   const armed = new Map<string, Armed>()
   /** No timer is overdue before this time. */
   let nextCheck = Infinity
@@ -30,6 +31,7 @@ export function timerRules(observed: boolean, now: Readonly<Moment>, tally: Tall
   let unsettled: string[] = []
   let latest: NodeState = []
   const nameOf = (machine: number, timer: Named): string => `${machine} ${key(timer)}`
+  const shown = ({ machine, timer }: Armed): string => sourceNameIn(stack.machines[machine]?.timers, timer.kind)
   const since = (one: Armed): string => `${Math.round(now.time - one.time)} ms after event ${one.index} armed it for`
 
   function overdue(state: NodeState, awake: number): Fault | undefined {
@@ -43,7 +45,7 @@ export function timerRules(observed: boolean, now: Readonly<Moment>, tally: Tall
       else if (armed.delete(name) && state[one.machine]?.armed.has(one.timer))
         fault ??= {
           rule: 'notOverdue',
-          why: `the timer ${one.timer.kind} is still due ${since(one)} at most ${one.most} ms, although the process ran`,
+          why: `the timer ${shown(one)} is still due ${since(one)} at most ${one.most} ms, although the process ran`,
         }
     }
     return fault
@@ -57,7 +59,7 @@ export function timerRules(observed: boolean, now: Readonly<Moment>, tally: Tall
     if (now.time < one.from + one.least - earlySlack)
       return {
         rule: 'notEarly',
-        why: `the timer ${one.timer.kind} fired early, ${since(one)} at least ${one.least} ms`,
+        why: `the timer ${shown(one)} fired early, ${since(one)} at least ${one.least} ms`,
       }
     if (observed) return undefined
     countPause(tally, now.time - Math.max(one.time + one.most, now.previous))
@@ -68,7 +70,7 @@ export function timerRules(observed: boolean, now: Readonly<Moment>, tally: Tall
     const one = armed.get(nameOf(machine, timer))
     if (!one || !before[machine]?.armed.has(timer) || !step.state[machine]?.armed.has(timer)) return undefined
     if (ms <= Math.max(0, one.awake + one.most - now.awake) + lateSlack) return undefined
-    return { rule: 'timeLeft', why: `the timer ${timer.kind} has ${ms} ms left, ${since(one)} at most ${one.most} ms` }
+    return { rule: 'timeLeft', why: `the timer ${shown(one)} has ${ms} ms left, ${since(one)} at most ${one.most} ms` }
   }
 
   function arm({ index, step }: Taken, from: number): void {

@@ -17,7 +17,7 @@ import {
 import type { Constraint, Operation, Promotion, ResourceEntry, Ticket } from '../../../policy/cib.ts'
 import { taskMonitor } from '../../../policy/ocf.ts'
 import { promoted, unknown_, unpromoted } from '../../../policy/state.ts'
-import type { Block, Value } from '../../../policy/values.ts'
+import type { NameValueSet, Value } from '../../../policy/values.ts'
 
 /** Builds a CIB for two nodes from a choice of features, and the commands that exercise them. */
 
@@ -89,10 +89,10 @@ export const ErrandShape: EnumShape = {
 }
 
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
-const Needs$ = maker<Constraint>('kind', '_1')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 const Unowned$ = maker<Constraint>('kind', '_1')
 
 export function errandsFor(f: Features): List<Errand> {
@@ -142,7 +142,7 @@ export function operationsOf(f: Features): List<Operation> {
     interval: 0,
     role: unknown_,
     values,
-    blocks: List.of<Block>(),
+    blocks: List.of<NameValueSet>(),
   })
   if (f.failing !== taskMonitor) {
     return size(values) === 0 ? List.of<Operation>() : List.of<Operation>(one)
@@ -178,7 +178,7 @@ export function wrapped(inner: List<ResourceEntry>, parent: ResourceEntry): List
 export function resourcesWith(f: Features, plain: ResourceEntry): List<ResourceEntry> {
   const meta = concat(
     set(mapOf<string, Value>([['allow-migrate', booleanValue(f.migration)]])),
-    f.failureTimeout ? set(mapOf<string, Value>([['failure-timeout', numeric(5000)]])) : List.of<Block>(),
+    f.failureTimeout ? set(mapOf<string, Value>([['failure-timeout', numeric(5000)]])) : List.of<NameValueSet>(),
   )
   let all: List<ResourceEntry> = List.of<ResourceEntry>(alter(plain, { meta, operations: operationsOf(f) }))
   if (f.group) {
@@ -216,8 +216,8 @@ export function clusterWith(f: Features, relocated: boolean): Cluster {
         cluster = alter(cluster, {
           cib: alter(cluster.cib, {
             constraints: List.of<Constraint>(
-              Places$({ kind: 'Places', _1: l }),
-              Places$({ kind: 'Places', _1: forPromotion }),
+              RscLocation$({ kind: 'Places', _1: l }),
+              RscLocation$({ kind: 'Places', _1: forPromotion }),
             ),
           }),
         })
@@ -254,7 +254,9 @@ export function clusterWith(f: Features, relocated: boolean): Cluster {
   })
   if (f.ticket !== 'none') {
     cluster = alter(cluster, {
-      cib: alter(cluster.cib, { constraints: append(cluster.cib.constraints, Needs$({ kind: 'Needs', _1: ticket })) }),
+      cib: alter(cluster.cib, {
+        constraints: append(cluster.cib.constraints, RscTicket$({ kind: 'Needs', _1: ticket })),
+      }),
     })
   }
   if (hasReplica(f)) {

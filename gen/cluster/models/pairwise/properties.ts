@@ -17,7 +17,7 @@ import {
 } from '../../../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../../src/core/work.ts'
-import { type Announce, AnnounceShape, type CibWord } from '../../../cluster/messages.ts'
+import { type Announce, AnnounceShape, type ControllerMessage } from '../../../cluster/messages.ts'
 import {
   type AgentBegan,
   AgentBeganShape,
@@ -38,7 +38,7 @@ import { taskDemote, taskMigrateTo, taskNotify, taskPromote, taskStart, taskStop
 const file = 'spec/cluster/models/pairwise/properties.mu'
 const { int } = partialOps(file)
 
-const PromotionDue$ = maker<CibWord>('kind')
+const PauseOver$ = maker<ControllerMessage>('kind')
 
 export interface RestraintConfig {}
 
@@ -102,7 +102,7 @@ function onAnnounce(x: RestraintWork, { word: msg }: Announce, node: NodeId): vo
   // the message is no event
   if (!x.asked(
     4,
-    same(msg, PromotionDue$({ kind: 'PromotionDue' })) || msg.kind === 'Ticks' || msg.kind === 'Brings',
+    same(msg, PauseOver$({ kind: 'PromotionDue' })) || msg.kind === 'Ticks' || msg.kind === 'Brings',
   )) return x.refuse(4)
   noteEvent(x)
   state.attempts = x.wrote(5, emptyMap<NodeId, number>())

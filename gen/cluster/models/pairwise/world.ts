@@ -49,22 +49,20 @@ import {
 import type { Request } from '../../../cluster/fencer.ts'
 import { type ActiveSinceBoot, ActiveSinceBootShape } from '../../../cluster/gate/roles.ts'
 import {
-  type Ask,
-  AskShape,
-  type CibWord,
+  type AgentExited,
+  AgentExitedShape,
   type ClockRead,
   ClockReadShape,
+  type ClusterRequest,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
+  type ControllerMessage,
   type FencingNeeded,
   FencingNeededShape,
   type Finished,
   FinishedShape,
   type Inherited,
   InheritedShape,
-  type Order,
   type ParametersCompared,
   ParametersComparedShape,
   type Planned,
@@ -73,8 +71,10 @@ import {
   ReadClockShape,
   type Reconfigured,
   ReconfiguredShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../../cluster/messages.ts'
@@ -90,10 +90,10 @@ import {
   type Mend,
   MendShape,
   type Ordered,
+  type OrderedMessage,
   OrderedShape,
   type Part,
   PartShape,
-  type Said,
   type Unplug,
   UnplugShape,
 } from '../../../cluster/models/abstract-ring.ts'
@@ -108,7 +108,7 @@ import {
   ticketRole,
 } from '../../../cluster/models/pairwise/features.ts'
 import { labelIn, probe } from '../../../cluster/models/world.ts'
-import { type Ending, type Instance, type Job, JobShape, isProbe } from '../../../cluster/outcomes.ts'
+import { type AgentResult, type Instance, type Job, JobShape, isProbe } from '../../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape } from '../../../cluster/properties.ts'
 import { $hashes } from '../../../hashes.ts'
 import type { LocalTime } from '../../../policy/dates.ts'
@@ -315,8 +315,8 @@ const Haste$ = maker<Mishap>('kind')
 const LoneRestart$ = maker<Mishap>('kind')
 const TicketAndNodeLoss$ = maker<Mishap>('kind')
 const move$ = maker<Named>('kind')
-const Proposal$ = maker<CibWord>('kind', 'node', 'job')
-const Said$ = maker<Said>('word', 'from')
+const Proposal$ = maker<ControllerMessage>('kind', 'node', 'job')
+const OrderedMessage$ = maker<OrderedMessage>('word', 'from')
 const Ordered$ = maker<Ordered>('kind', 'words', 'transitional')
 const AgentRun$ = maker<AgentRun>('node', 'job', 'definition')
 const AgentBegan$ = maker<AgentBegan>('kind', 'machine', 'job', 'healthy')
@@ -340,21 +340,21 @@ const Continue$ = maker<DirectorMove>('kind')
 const Strike$ = maker<DirectorMove>('kind', '_1')
 const Propose$ = maker<DirectorMove>('kind', 'node', 'job')
 const AwaitsBoot$ = maker<AwaitsBoot>('kind')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
 const ReadClock$ = maker<ReadClock>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const ActiveSinceBoot$ = maker<ActiveSinceBoot>('kind', 'instances')
 const JoinRing$ = maker<JoinRing>('kind')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
-const CleanUp$ = maker<Order>('kind', 'cleanup')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
+const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const LocalTime$ = maker<LocalTime>('utc', 'offset')
 const ClockRead$ = maker<ClockRead>('kind', 'reading')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 const AgentCalled$ = maker<AgentCalled>('kind', 'job', 'definition')
 const FencingBusy$ = maker<FencingBusy>('kind', 'busy')
 
@@ -492,7 +492,9 @@ function onMove(x: DirectorWork): void {
     x.send(
       Ordered$({
         kind: 'Ordered',
-        words: List.of<Said>(Said$({ word: Proposal$({ kind: 'Proposal', node, job }), from: node })),
+        words: List.of<OrderedMessage>(
+          OrderedMessage$({ word: Proposal$({ kind: 'Proposal', node, job }), from: node }),
+        ),
         transitional: false,
       }),
       state.split ? setOf<NodeId>([node]) : state.admitted,
@@ -1034,7 +1036,7 @@ function reactOfDirectedHost(name: string): Reaction<DirectedHostWork> {
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('ReadClock', () => x => onReadClock(x))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('AgentEnded', () => (x, { body }) => onAgentEnded(x, body as AgentEnded))
     .with('FencingNeeded', () => (x, { body }) => onFencingNeeded(x, body as FencingNeeded))
     .with('Regular', () => x => onRegular(x))
@@ -1055,7 +1057,12 @@ function onMachineState(x: DirectedHostWork, { active: copies, now: time }: Mach
     x.emit(Finished$({
       kind: 'Finished',
       job,
-      ending: Ending$({ status: statusDone, code: monitorCode(state.active, job.name), at: state.now, reason: '' }),
+      ending: AgentResult$({
+        status: statusDone,
+        code: monitorCode(state.active, job.name),
+        at: state.now,
+        reason: '',
+      }),
     }))
   } else {}
   x.emit(ReadClock$({ kind: 'ReadClock' }))
@@ -1083,7 +1090,7 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   const { config } = x
   const changed = config.features.change === 'none' ? emptySet<string>() : setOf<string>(['web'])
   if (errand === 'Refresh') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id: 1,
       order: CleanUp$({
@@ -1099,13 +1106,13 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
       }),
     }))
   } else if (errand === 'Relocate') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id: 2,
       order: Configure$({ kind: 'Configure', cluster: clusterWith(config.features, true), changed }),
     }))
   } else {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id: 3,
       order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: errand === 'GrantTicket', standby: false }),
@@ -1143,16 +1150,16 @@ function onReadClock(x: DirectedHostWork): void {
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: state.now, offset: 0 }) }))
 }
 
-function onRun(x: DirectedHostWork, { job }: Run): void {
+function onRunAgent(x: DirectedHostWork, { job }: RunAgent): void {
   const { state } = x
   if (x.asked(8, job.name === 'web' && job.task !== taskNotify)) {
     state.lastMonitor = x.wrote(9, job.interval > 0 ? job : null)
   }
   if (x.asked(10, job.interval > 0 || job.task === taskExpect)) {
-    x.emit(Ended$({
+    x.emit(AgentExited$({
       kind: 'Ended',
       job,
-      ending: Ending$({
+      ending: AgentResult$({
         status: statusDone,
         code: job.interval > 0 ? monitorCode(state.active, job.name) : exitOk,
         at: state.now,
@@ -1167,7 +1174,11 @@ function onRun(x: DirectedHostWork, { job }: Run): void {
 function onAgentEnded(x: DirectedHostWork, { job, code, active: copies }: AgentEnded): void {
   const { state } = x
   state.active = x.wrote(11, copies)
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: state.now, reason: '' }) }))
+  x.emit(AgentExited$({
+    kind: 'Ended',
+    job,
+    ending: AgentResult$({ status: statusDone, code, at: state.now, reason: '' }),
+  }))
 }
 
 function onFencingNeeded(x: DirectedHostWork, { requests }: FencingNeeded): void {
@@ -1225,8 +1236,16 @@ const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
 
 /** A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once. */
 export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
-  hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | Run | FencingNeeded | Regular,
-  emits: Finished | ReadClock | Inherited | ActiveSinceBoot | JoinRing | Ask | ParametersCompared | ClockRead | Ended,
+  hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | RunAgent | FencingNeeded | Regular,
+  emits: Finished
+    | ReadClock
+    | Inherited
+    | ActiveSinceBoot
+    | JoinRing
+    | SubmitRequest
+    | ParametersCompared
+    | ClockRead
+    | AgentExited,
   messages: MachineState | MayBoot | RunErrand | AgentEnded | FencingBusy | AwaitsBoot | AgentCalled,
 }> = {
   kind: 'machine',
@@ -1244,7 +1263,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     PlannedShape,
     CompareParametersShape,
     ReadClockShape,
-    RunShape,
+    RunAgentShape,
     FencingNeededShape,
     RegularShape,
   ],
@@ -1255,10 +1274,10 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     InheritedShape,
     ActiveSinceBootShape,
     JoinRingShape,
-    AskShape,
+    SubmitRequestShape,
     ParametersComparedShape,
     ClockReadShape,
-    EndedShape,
+    AgentExitedShape,
   ],
   sites: sitesOfDirectedHost,
   rules: rulesOfDirectedHost,
