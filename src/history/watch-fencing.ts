@@ -1,6 +1,7 @@
 import type { FenceEvent } from '../../gen/cluster/fence-events.ts'
-import type { Shoot, Shot } from '../../gen/cluster/fencer.ts'
-import type { Announced, Obey } from '../../gen/cluster/messages.ts'
+import type { CallFenceAgent, FenceAgentResult } from '../../gen/cluster/fencer.ts'
+import type { Announced, ApplyRequest } from '../../gen/cluster/messages.ts'
+import { tags } from '../../gen/tags.ts'
 import type { NodeId } from '../core/machine.ts'
 import type { Entry } from './entries.ts'
 import type { Journal, Step, Watcher } from './step.ts'
@@ -46,7 +47,7 @@ export function watchFencing(journal: Journal): Watcher {
 
   return {
     signals: {
-      Shoot: (step, { device, node, action }: Shoot) => {
+      [tags.CallFenceAgent]: (step, { device, node, action }: CallFenceAgent) => {
         if (!/^(?:reboot|off|poweroff)$/.test(action)) return
         const body = {
           kind: 'fence-call',
@@ -58,7 +59,7 @@ export function watchFencing(journal: Journal): Watcher {
         } as const
         calls.set(`${step.node.self} ${node} ${device}`, journal.add(step, body))
       },
-      Shot: ({ node: { self }, time }, { device, node, done }: Shot) => {
+      [tags.FenceAgentResult]: ({ node: { self }, time }, { device, node, done }: FenceAgentResult) => {
         const call = calls.get(`${self} ${node} ${device}`)
         if (call?.result === 'pending') Object.assign(call, { until: time, result: done ? 'done' : 'failed' })
       },
@@ -68,8 +69,8 @@ export function watchFencing(journal: Journal): Watcher {
         if (word.kind === 'FencingEnded' && word.event.action !== 'on' && isFirst(word.canonical, step))
           listed(step, word.event)
       },
-      Obey: (step, { order, from }: Obey) => {
-        if (order.kind === 'Retire' && isFirst(`shutdown ${from}`, step))
+      [tags.ApplyRequest]: (step, { order, from }: ApplyRequest) => {
+        if (order.kind === tags.RequestShutdown && isFirst(`shutdown ${from}`, step))
           journal.add(step, { kind: 'shutdown', node: keyOf(from) })
       },
     },

@@ -1,10 +1,19 @@
 import type { ControllerState } from '../../gen/cluster/controller.ts'
 import { lastAction, runs } from '../../gen/cluster/history-entries.ts'
-import type { Announced, Cluster, Ended, Obey, Planned, RemoteRan, Run } from '../../gen/cluster/messages.ts'
-import { type Ending, failed, type Job } from '../../gen/cluster/outcomes.ts'
+import type {
+  AgentExited,
+  Announced,
+  ApplyRequest,
+  Cluster,
+  Planned,
+  RemoteResult,
+  RunAgent,
+} from '../../gen/cluster/messages.ts'
+import { type AgentResult, failed, type Job } from '../../gen/cluster/outcomes.ts'
 import type { Revised } from '../../gen/cluster/properties.ts'
 import type { Cib, History } from '../../gen/policy/cib.ts'
 import { isSatellite } from '../../gen/policy/unpack/nodes.ts'
+import { tags } from '../../gen/tags.ts'
 import type { NodeId } from '../core/machine.ts'
 import { codes, statuses, undegraded } from '../runtime/resources/agents/operation.ts'
 import { resultText } from '../runtime/resources/log-texts.ts'
@@ -71,7 +80,7 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     return journal.add(step, { kind: 'action', ...subject, reasons, ...progress })
   }
 
-  function ended(step: Step, node: NodeId, job: Job, ending: Ending): void {
+  function ended(step: Step, node: NodeId, job: Job, ending: AgentResult): void {
     const isMonitor = job.task === 'monitor' || job.task === 'asyncmon'
     if (ending.status === statuses.cancelled || !(isMonitor || Object.hasOwn(effects, job.task))) return
     const placement = placementOf(node, job)
@@ -95,11 +104,12 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     setRole(step, node, placement, isFailure ? 'failed' : effects[job.task]?.[1], 'action')
   }
 
-  const resultKey = (node: NodeId, job: Job, ending: Ending): string => `${node} ${job.canonical} ${ending.canonical}`
+  const resultKey = (node: NodeId, job: Job, ending: AgentResult): string =>
+    `${node} ${job.canonical} ${ending.canonical}`
   /** The results that a node's own trace has shown, until the ring delivers them. */
   const shown = new Map<string, string>()
 
-  function reported(step: Step, node: NodeId, job: Job, ending: Ending): void {
+  function reported(step: Step, node: NodeId, job: Job, ending: AgentResult): void {
     const key = resultKey(node, job, ending)
     const isShown = shown.get(`${node} ${job.name} ${job.number} ${job.task}`) === key
     const isRoutine = job.interval > 0 && !failed(job, ending)
@@ -134,25 +144,25 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
       if (controller) survey(step, controller.replica.cluster, step.node.self)
     },
     signals: {
-      Run: (step, { job }: Run) => {
+      [tags.RunAgent]: (step, { job }: RunAgent) => {
         if (!Object.hasOwn(effects, job.task)) return
         const placement = placementOf(step.node.self, job)
         placement.pending = addAction(step, step.node.self, job)
         setRole(step, step.node.self, placement, effects[job.task]?.[0], 'action')
       },
-      Ended: (step, { job, ending }: Ended) => {
+      [tags.AgentExited]: (step, { job, ending }: AgentExited) => {
         const { self } = step.node
         // Most events are successes of recurring monitors, of which only the first is reported to the ring.
         if (job.interval === 0 || failed(job, ending))
           shown.set(`${self} ${job.name} ${job.number} ${job.task}`, resultKey(self, job, ending))
         ended(step, self, job, ending)
       },
-      RemoteRan: (step, { node, job, ending }: RemoteRan) => reported(step, node, job, ending),
+      [tags.RemoteResult]: (step, { node, job, ending }: RemoteResult) => reported(step, node, job, ending),
       Announced: (step, { word, from }: Announced) => {
-        if (word.kind === 'Ran') reported(step, from, word.job, word.ending)
+        if (word.kind === tags.OperationResult) reported(step, from, word.job, word.ending)
         if (word.kind === 'Fenced' && word.done) fenced(step, word.node, `${from} ${word.canonical}`)
       },
-      Obey: (step, { order }: Obey) => {
+      [tags.ApplyRequest]: (step, { order }: ApplyRequest) => {
         if (order.kind === 'ConfirmFenced') fenced(step, order.node, order.canonical)
       },
       Planned: (step, plan: Planned) => {
@@ -176,7 +186,7 @@ function roleIn({ outcomes }: History): Role | undefined {
 }
 
 function resourcesOf({ resources: { items }, constraints }: Cib): Omit<Resource, 'recording'>[] {
-  const ticketed = new Set(constraints.items.flatMap(one => (one.kind === 'Needs' ? one._1.resource : [])))
+  const ticketed = new Set(constraints.items.flatMap(one => (one.kind === tags.RscTicket ? one._1.resource : [])))
   return items.flatMap((one, id) => {
     if (one.sort !== 'Primitive') return []
     // A primitive is at most in a group that is in a clone.

@@ -1,5 +1,6 @@
 import type { ControllerState } from '../../gen/cluster/controller.ts'
-import type { TicketsAre } from '../../gen/cluster/messages.ts'
+import type { TicketsChanged } from '../../gen/cluster/messages.ts'
+import { tags } from '../../gen/tags.ts'
 import type { WriteTicket } from '../../gen/ticket/messages.ts'
 import type { TicketConfig } from '../../gen/ticket/ticket.ts'
 import type { NodeId } from '../core/machine.ts'
@@ -24,7 +25,7 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
   const holders = new Set<NodeId>()
   const ticket = ticketOf(recording)
 
-  function inCib(step: Step, tickets: TicketsAre['tickets']): void {
+  function inCib(step: Step, tickets: TicketsChanged['tickets']): void {
     for (const name of new Set([...states.keys(), ...[...tickets].map(([one]) => one)])) {
       const ended = expired.has(name) ? 'expired' : 'revoked'
       const state = tickets.has(name) ? (tickets.get(name) ? 'standby' : 'granted') : ended
@@ -76,7 +77,7 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
     signals: {
       WriteTicket: write,
       LeaseExpired: (_, signal: { readonly ticket: string }) => void expired.add(signal.ticket),
-      TicketsAre: (step, { tickets }: TicketsAre) => {
+      [tags.TicketsChanged]: (step, { tickets }: TicketsChanged) => {
         // A node that has just started knows of no grant until it meets the others.
         const isNew = stateOf<ControllerState>(step, 'Controller')?.fresh && tickets.size === 0
         if (!isNew || holders.has(step.node.self)) inCib(step, tickets)

@@ -1,5 +1,5 @@
 import { holdsAt } from '../../gen/policy/dates.ts'
-import { type Block, passesTest, type Rule, type Test } from '../../gen/policy/values.ts'
+import { type NameValueSet, passesTest, type Rule, type Test } from '../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../core/value.ts'
 import { readBoolean, readMs, readScore } from '../formats/cib/data-types.ts'
 import { isTime, readDate } from '../formats/cib/dates.ts'
@@ -7,7 +7,7 @@ import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'
 
-const noBlocks = new List<Block>([])
+const noBlocks = new List<NameValueSet>([])
 const always = rec({ kind: 'Known', holds: true }) as Rule
 
 /** The nvpair sets in order of precedence: the set with the id `first`, then by descending score, and on a tie the last one first. */
@@ -26,7 +26,12 @@ export function setsOf(
     .map(one => one.set)
 }
 
-export function blocksOf(document: Document, element: Element | undefined, name: string, first?: string): List<Block> {
+export function blocksOf(
+  document: Document,
+  element: Element | undefined,
+  name: string,
+  first?: string,
+): List<NameValueSet> {
   if (!within(element, name)) return noBlocks
   const sets = setsOf(document, element, name, first)
   return new List(
@@ -35,13 +40,13 @@ export function blocksOf(document: Document, element: Element | undefined, name:
 }
 
 /** The utilization sets, with each name prefixed by `#utilization:` so that they can be stored among other attributes. */
-export function utilizationOf(document: Document, element: Element | undefined): readonly Block[] {
+export function utilizationOf(document: Document, element: Element | undefined): readonly NameValueSet[] {
   return blocksOf(document, element, 'utilization').items.map(({ rule, values }) =>
     make.block({ rule, values: mapOf([...values].map(([name, value]) => [`#utilization:${name}`, value] as const)) }),
   )
 }
 
-function pairsOf(document: Document, set: Element): Block['values'] {
+function pairsOf(document: Document, set: Element): NameValueSet['values'] {
   const pairs = new Map<string, string>()
   const holder = childrenOf(set, 'attributes')[0] ?? set
   for (const { attributes } of resolvedChildren(document, holder, 'nvpair')) {

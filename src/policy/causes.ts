@@ -1,5 +1,6 @@
 import type { Cause } from '../../gen/policy/actions/causes.ts'
 import type { Action, Resource } from '../../gen/policy/state.ts'
+import { tags } from '../../gen/tags.ts'
 import type { Decision } from './decide.ts'
 import { longName, nameAction } from './names.ts'
 
@@ -7,7 +8,7 @@ import { longName, nameAction } from './names.ts'
 const phrases = {
   NoQuorum: 'no quorum',
   QuorumFrozen: 'quorum freeze',
-  Redefined: 'resource definition change',
+  [tags.DefinitionChanged]: 'resource definition change',
   NoNode: 'node availability',
   MultiplyActive: 'being multiply active',
   Unclean: 'node is unclean',
@@ -23,9 +24,9 @@ const phrases = {
   TicketLost: 'deadman ticket was lost',
   Unstoppable: 'stop is unrunnable',
   ConnectionFailed: 'remote connection is unrecoverable',
-  CutOff: 'the connection is unrecoverable',
-  CutOffActive: 'resources are active but connection is unrecoverable',
-  CutOffUnprobed: 'resources are in unknown state and connection is unrecoverable',
+  [tags.ConnectionUnrecoverable]: 'the connection is unrecoverable',
+  [tags.UnrecoverableWhileActive]: 'resources are active but connection is unrecoverable',
+  [tags.UnrecoverableWhileUnprobed]: 'resources are in unknown state and connection is unrecoverable',
 }
 
 /** The reason for an action: the text after "due to" in a transition summary, or after a fencing action. */

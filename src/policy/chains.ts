@@ -1,4 +1,5 @@
 import type { Cib } from '../../gen/policy/cib.ts'
+import { tags } from '../../gen/tags.ts'
 import type { Document } from './document.ts'
 import { Intractable } from './intractable.ts'
 
@@ -25,7 +26,7 @@ export function chainsOf({ resources, constraints }: Cib): Chains {
   }
   const dependents = new Map<number, { readonly name: string; readonly resource: number; ends: number }[]>()
   for (const one of constraints) {
-    if (one.kind !== 'Together' || one._1.score === 0) continue
+    if (one.kind !== tags.RscColocation || one._1.score === 0) continue
     const primary = topOf(one._1.primary.resource)
     if (!dependents.has(primary)) dependents.set(primary, [])
     dependents.get(primary)?.push({ name: one._1.name, resource: topOf(one._1.dependent.resource), ends: 0 })

@@ -1,4 +1,5 @@
 import type { Constraint } from '../../gen/policy/cib.ts'
+import { tags } from '../../gen/tags.ts'
 import { rec } from '../core/value.ts'
 import { readBoolean, readRole, readScore } from '../formats/cib/data-types.ts'
 import { readTicketName } from '../formats/cib/ticket-name.ts'
@@ -27,11 +28,13 @@ export function constraintsOf(document: Document, resolver: ResourceResolver): r
     const sets = resolvedChildren(document, element, 'resource_set').map(set => withoutTags(set, resolver))
     switch (element.name) {
       case 'rsc_location':
-        return locations(document, element, sets, resolver).map(one => rec({ kind: 'Places', _1: one }) as Constraint)
+        return locations(document, element, sets, resolver).map(
+          one => rec({ kind: tags.RscLocation, _1: one }) as Constraint,
+        )
       case 'rsc_colocation':
         return (sets.length > 0 ? colocationSets(element, sets) : [element.attributes])
           .flatMap(one => colocations(one, resolver))
-          .map(one => rec({ kind: 'Together', _1: one }) as Constraint)
+          .map(one => rec({ kind: tags.RscColocation, _1: one }) as Constraint)
       case 'rsc_order':
         return (sets.length > 0 ? orderSets(element, sets) : [element]).flatMap(
           ({ attributes, among }: PairwiseOrder) =>
@@ -39,8 +42,8 @@ export function constraintsOf(document: Document, resolver: ResourceResolver): r
               order =>
                 rec(
                   among
-                    ? { kind: 'OrderedAmong', _1: make.among({ order, ...among }) }
-                    : { kind: 'Ordered', _1: order },
+                    ? { kind: tags.RscSetOrder, _1: make.among({ order, ...among }) }
+                    : { kind: tags.RscOrder, _1: order },
                 ) as Constraint,
             ),
         )
@@ -155,6 +158,6 @@ function tickets({ attributes: a }: Element, sets: readonly Element[], resolver:
         )
   return targets.map(({ resource, role }) => {
     const one = make.ticket({ ticket, resource, role: readRole(role), loss: a['loss-policy']?.toLowerCase() ?? '' })
-    return rec({ kind: owned ? 'Needs' : 'Unowned', _1: one }) as Constraint
+    return rec({ kind: owned ? tags.RscTicket : 'Unowned', _1: one }) as Constraint
   })
 }

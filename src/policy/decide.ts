@@ -11,7 +11,8 @@
 
 import { isLocal, relationsBefore } from '../../gen/policy/graph/synapses.ts'
 import { schedule, type Transition } from '../../gen/policy/scheduler.ts'
-import type { Action, Resource, Work_ } from '../../gen/policy/state.ts'
+import type { Action, Resource, SchedulerState } from '../../gen/policy/state.ts'
+import { tags } from '../../gen/tags.ts'
 import { type GraphAction, printDot } from '../formats/cib/print-graph.ts'
 import type { Element } from '../formats/cib/xml.ts'
 import { inputOf, type PolicyInput } from './input.ts'
@@ -20,7 +21,7 @@ import { dotKey, nameAction } from './names.ts'
 /** The scheduler's result for a CIB. */
 export interface Decision {
   readonly input: PolicyInput
-  readonly work: Work_
+  readonly work: SchedulerState
   readonly synapses: Transition['synapses']
 }
 
@@ -54,7 +55,8 @@ export function dotText({ work, synapses, input }: Decision): string {
     relationsBefore(work, next).items.flatMap(tie => {
       const waits = inGraph.get(next)?.has(tie.first) === true
       // An ordering that applies only on one node is drawn only if the later action waits for it.
-      const idle = !shown.has(tie.first) || (isLocal(tie) && (inGraph.has(next) || tie.bonds.has('Room')))
+      const idle =
+        !shown.has(tie.first) || (isLocal(tie) && (inGraph.has(next) || tie.bonds.has(tags.IfOnSameNodeOrTarget)))
       return !waits && idle ? [] : [{ from: shown.get(tie.first) ?? drawnName(tie.first, work, input), to, waits }]
     }),
   )
@@ -66,7 +68,7 @@ export function dotText({ work, synapses, input }: Decision): string {
   return printDot(actions, edges)
 }
 
-function drawnName(id: number, work: Work_, input: PolicyInput): string {
+function drawnName(id: number, work: SchedulerState, input: PolicyInput): string {
   const action = work.actions.at(id) as Action
   const { task, host, pseudo, resource } = action
   const node = host === null ? (pseudo ? '' : ' <none>') : ` ${input.nodes[host]?.name}`

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { deadlockedMigrations, scheduleWithoutDeadlock } from '../../gen/cluster/migration.ts'
 import { stepsIn } from '../../gen/cluster/steps.ts'
 import { schedule } from '../../gen/policy/scheduler.ts'
+import { tags } from '../../gen/tags.ts'
 import { alter } from '../core/ops.ts'
 import { List } from '../core/value.ts'
 import { causeText } from './causes.ts'
@@ -119,7 +120,7 @@ test('a resource moves by stop and start if its migration would wait for the res
   }).work
   expect([...deadlockedMigrations(schedule(cib))]).toEqual(['vm'])
   const tasks = [...stepsIn(scheduleWithoutDeadlock(cib))].flatMap(([, { deed: command }]) =>
-    command.kind === 'Runs' && command.job.name === 'vm' ? [command.job.task] : [],
+    command.kind === tags.RunOperation && command.job.name === 'vm' ? [command.job.task] : [],
   )
   expect(tasks).toEqual(expect.arrayContaining(['stop', 'start']))
   expect(tasks).not.toContain('migrate_to')

@@ -1,4 +1,4 @@
-import type { Change, History, Outcome } from '../../gen/policy/cib.ts'
+import type { History, OpHistoryEntry, ParameterChange } from '../../gen/policy/cib.ts'
 import { isNegativeProbe } from '../../gen/policy/unpack/history.ts'
 import { List } from '../core/value.ts'
 import { readNumber } from '../formats/cib/data-types.ts'
@@ -58,7 +58,7 @@ function isLastFailure({ id }: Element['attributes']): boolean {
   return id?.endsWith('_last_failure_0') === true
 }
 
-function outcomeOf({ attributes: a }: Element, parameters: Change): Outcome {
+function outcomeOf({ attributes: a }: Element, parameters: ParameterChange): OpHistoryEntry {
   const number = (text: string | undefined, otherwise: number) => readNumber(text ?? '') ?? otherwise
   // ACTION:TRANSITION:EXPECTED:COORDINATOR
   const expected = /^[^:]*:[^:]*:([^:]*)/.exec(a['transition-key'] ?? '')?.[1]

@@ -1,24 +1,24 @@
-import type { Action, Host, Resource, Work_ } from '../../gen/policy/state.ts'
+import type { Action, Resource, SchedulerNode, SchedulerState } from '../../gen/policy/state.ts'
 
 /** Role names, indexed by the spec's role numbers. */
 const roles = ['Unknown', 'Stopped', 'Started', 'Unpromoted', 'Promoted']
 
 export const roleName = (role: number): string => roles[role] ?? ''
-export const resourceAt = (work: Work_, id: number): Resource => work.resources.at(id) as Resource
-export const actionAt = (work: Work_, id: number): Action => work.actions.at(id) as Action
-export const hostAt = (work: Work_, id: number): Host => work.hosts.at(id) as Host
+export const resourceAt = (work: SchedulerState, id: number): Resource => work.resources.at(id) as Resource
+export const actionAt = (work: SchedulerState, id: number): Action => work.actions.at(id) as Action
+export const hostAt = (work: SchedulerState, id: number): SchedulerNode => work.hosts.at(id) as SchedulerNode
 
-export function hostName(work: Work_, id: number | null | undefined): string | undefined {
+export function hostName(work: SchedulerState, id: number | null | undefined): string | undefined {
   return typeof id === 'number' ? hostAt(work, id).name : undefined
 }
 
 /** All actions of a resource, including optional ones, in order of creation. */
-export function actionsFor(work: Work_, id: number): readonly Action[] {
+export function actionsFor(work: SchedulerState, id: number): readonly Action[] {
   return (work.acts.at(id)?.items ?? []).map(action => actionAt(work, action))
 }
 
 /** The primitives of a resource. Those of a bundle are listed replica by replica. */
-export function primitivesOf(work: Work_, id: number): readonly number[] {
+export function primitivesOf(work: SchedulerState, id: number): readonly number[] {
   const { sort, members, replicas } = resourceAt(work, id)
   if (sort === 'Primitive') return [id]
   if (sort !== 'Bundle') return members.items.flatMap(member => primitivesOf(work, member))
@@ -27,18 +27,18 @@ export function primitivesOf(work: Work_, id: number): readonly number[] {
   )
 }
 
-export function allPrimitives(work: Work_): readonly number[] {
+export function allPrimitives(work: SchedulerState): readonly number[] {
   return work.top.items.flatMap(id => primitivesOf(work, id))
 }
 
 /** A resource and its ancestors, innermost first. */
-export function lineage(work: Work_, id: number): readonly number[] {
+export function lineage(work: SchedulerState, id: number): readonly number[] {
   const { parent } = resourceAt(work, id)
   return parent === null ? [id] : [id, ...lineage(work, parent)]
 }
 
 /** The resource that a guest node runs in. */
-export function launcherOf(work: Work_, host: number | null): number | null {
+export function launcherOf(work: SchedulerState, host: number | null): number | null {
   const connection = host === null ? null : hostAt(work, host).connection
   return connection === null ? null : resourceAt(work, connection).container
 }

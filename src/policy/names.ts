@@ -1,4 +1,5 @@
-import type { Action, Key, Resource, Task, Work_ } from '../../gen/policy/state.ts'
+import type { Action, ActionKey, Resource, SchedulerState, Task } from '../../gen/policy/state.ts'
+import { tags } from '../../gen/tags.ts'
 import type { GraphAction } from '../formats/cib/print-graph.ts'
 import type { PolicyInput } from './input.ts'
 
@@ -22,9 +23,9 @@ const operationNames: Readonly<Record<Task, string>> = {
   ClearFailures: 'clear_failcount',
   Fence: 'stonith',
   Shutdown: 'do_shutdown',
-  Enough: 'clone-one-or-more',
-  Unloaded: 'load_stopped',
-  Maintained: 'maintenance_nodes',
+  [tags.CloneMinRunnable]: 'clone-one-or-more',
+  [tags.LoadStopped]: 'load_stopped',
+  [tags.MaintenanceUpdate]: 'maintenance_nodes',
   OneOfSet: 'one-or-more',
   ClearHistory: 'lrm_delete',
 }
@@ -41,13 +42,13 @@ function shortName(resource: Resource): string {
 }
 
 /** The operation key under the history's name. For a renamed instance, a notification caused by fencing is keyed as one of a stop. */
-function shortKey(resource: Resource, key: Key): string {
+function shortKey(resource: Resource, key: ActionKey): string {
   const name = shortName(resource)
   if (key.about !== 'Fence' || name === longName(resource)) return keyText(name, key)
-  return key.task === 'Notified' ? `${name}_notified_0` : keyText(name, { ...key, about: 'Stop' } as Key)
+  return key.task === 'Notified' ? `${name}_notified_0` : keyText(name, { ...key, about: 'Stop' } as ActionKey)
 }
 
-function keyText(name: string, { task, interval, about, moment }: Key): string {
+function keyText(name: string, { task, interval, about, moment }: ActionKey): string {
   return about === null
     ? `${name}_${operationNames[task]}_${interval}`
     : `${name}_${moment}_notify_${operationNames[about]}_0`
@@ -56,23 +57,23 @@ function keyText(name: string, { task, interval, about, moment }: Key): string {
 /** The key in the Graphviz output, where a notification of a renamed instance is named after the event that caused it. */
 export function dotKey(resource: Resource, { key, occasion }: Action): string {
   const name = shortName(resource)
-  return keyText(name, resource.renamed && occasion !== null ? ({ ...key, about: occasion } as Key) : key)
+  return keyText(name, resource.renamed && occasion !== null ? ({ ...key, about: occasion } as ActionKey) : key)
 }
 
 /** The element name, operation and key of an action in the transition graph. */
-export function nameAction(id: number, work: Work_, input: PolicyInput): GraphAction {
+export function nameAction(id: number, work: SchedulerState, input: PolicyInput): GraphAction {
   const action = work.actions.at(id) as Action
   const node = action.host === null ? undefined : input.nodes[action.host]
   const operation = operationNames[action.task]
   if (action.resource === null) {
     const name =
-      action.task === 'Maintained'
+      action.task === tags.MaintenanceUpdate
         ? operation
-        : action.task === 'Enough' || action.task === 'OneOfSet'
+        : action.task === tags.CloneMinRunnable || action.task === 'OneOfSet'
           ? `${operation}:${action.key.moment}`
           : action.task === 'Fence'
             ? `${operation}-${node?.name}-${action.key.moment || work.options.fenceAction}`
-            : `${operation}${action.task === 'Unloaded' ? '_' : '-'}${node?.name}`
+            : `${operation}${action.task === tags.LoadStopped ? '_' : '-'}${node?.name}`
     if (action.pseudo && action.task !== 'Fence')
       return { element: 'pseudo_event', id: id + 1, operation: name, key: name }
     return {

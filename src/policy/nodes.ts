@@ -1,4 +1,4 @@
-import type { Failures, History, NodeEntry, Promotion } from '../../gen/policy/cib.ts'
+import type { FailCountEntry, History, NodeEntry, Promotion } from '../../gen/policy/cib.ts'
 import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readBoolean, readNumber, readScore } from '../formats/cib/data-types.ts'
@@ -152,7 +152,7 @@ function attributesOf(...holders: readonly (Element | undefined)[]): ReadonlyMap
 }
 
 /** Parses the attributes `fail-count-NAME#OPERATION_INTERVAL` and `last-failure-…`. Clone instances have `NAME:NUMBER`. */
-function failuresOf(attributes: ReadonlyMap<string, string>): List<Failures> {
+function failuresOf(attributes: ReadonlyMap<string, string>): List<FailCountEntry> {
   const found = [...attributes].flatMap(([name, value]) => {
     const parts = /^(fail-count|last-failure)-(.+?)(?::(\d+))?#(.+)_(\d+)$/.exec(name)
     if (!parts) return []

@@ -1,6 +1,6 @@
 import { changeOf, type Match } from '../../gen/policy/actions/changes.ts'
-import type { Change } from '../../gen/policy/cib.ts'
-import { type About, emptyContext, holds, type Value } from '../../gen/policy/values.ts'
+import type { ParameterChange } from '../../gen/policy/cib.ts'
+import { emptyContext, holds, type RuleContext, type Value } from '../../gen/policy/values.ts'
 import { rec, type SortedMap } from '../core/value.ts'
 import { readMs, readNumber } from '../formats/cib/data-types.ts'
 import { digestOf } from '../formats/cib/digest.ts'
@@ -10,7 +10,7 @@ import { type Document, resolved, resolvedChildren } from './document.ts'
 import type { Configured } from './resources.ts'
 
 /** Compares the digests of a recorded operation with the resource's current parameters. */
-export type Compare = (resource: string, operation: Element) => Change
+export type Compare = (resource: string, operation: Element) => ParameterChange
 
 type Texts = ReadonlyMap<string, string>
 
@@ -56,7 +56,7 @@ export function parametersIn(
     const configured = found?.configured ?? primitivesIn(resources).get(name)
     if (found || !configured) return found
     const parameters = new Map<string, string>()
-    const about = { ...emptyContext, attributes } as About
+    const about = { ...emptyContext, attributes } as RuleContext
     for (let at: Configured | undefined = configured; at; at = resources[at.entry.parent ?? -1])
       add(parameters, textsOf(document, at.element, 'instance_attributes', about))
     const made = { configured, parameters }
@@ -66,7 +66,7 @@ export function parametersIn(
 }
 
 /** The values of the sets whose rules hold, in their original case. The first value of each name wins. */
-export function textsOf(document: Document, element: Element | undefined, name: string, about: About): Texts {
+export function textsOf(document: Document, element: Element | undefined, name: string, about: RuleContext): Texts {
   const texts = new Map<string, string>()
   for (const set of setsOf(document, element, name)) {
     if (!holds(ruleOf(document, childrenOf(set, 'rule')[0]), about)) continue
@@ -101,12 +101,12 @@ export function digestedParameters(
     ({ attributes: a }) => a.name === task && (readMs(a.interval ?? '0') ?? 0) === interval,
   )
   const all = new Map(own)
-  const more = textsOf(document, op, 'instance_attributes', { ...emptyContext, attributes } as About)
+  const more = textsOf(document, op, 'instance_attributes', { ...emptyContext, attributes } as RuleContext)
   add(all, more)
   for (const name of ['id', 'crm_feature_set', 'op-digest', 'on_node', 'on_node_uuid', 'pcmk_external_ip'])
     all.delete(name)
   for (const name of all.keys()) if (name.startsWith('CRM_meta_')) all.delete(name)
-  if (interval > 0) all.set('CRM_meta_timeout', String(timeoutOf(document, op, about as About)))
+  if (interval > 0) all.set('CRM_meta_timeout', String(timeoutOf(document, op, about as RuleContext)))
   return { all, more }
 }
 
@@ -115,7 +115,7 @@ function compare(
   found: Parameterized,
   { attributes: recorded }: Element,
   attributes: SortedMap<string, Value>,
-): Change {
+): ParameterChange {
   const interval = readNumber(recorded.interval ?? '') ?? 0
   const { all, more } = digestedParameters(document, found, { task: recorded.operation ?? '', interval }, attributes)
   const [own, { entry }] = [found.parameters, found.configured]
@@ -129,7 +129,7 @@ function compare(
 }
 
 /** The timeout of an operation, which is part of a recurring action's digest. */
-function timeoutOf(document: Document, op: Element | undefined, about: About): number {
+function timeoutOf(document: Document, op: Element | undefined, about: RuleContext): number {
   const defaults = within(document.configuration, 'op_defaults')
   const texts = [textsOf(document, op, 'meta_attributes', about), textsOf(document, defaults, 'meta_attributes', about)]
   const text = op?.attributes.timeout ?? texts.map(one => one.get('timeout')).find(one => one !== undefined)
@@ -143,7 +143,7 @@ function compareDigests(
   restarts: boolean,
   own: Texts,
   standard: string,
-): Change {
+): ParameterChange {
   const words = (text: string | undefined) => new Set(text?.split(' '))
   const forced = recorded['op-force-restart']
   const needed = forced === undefined ? all : only(all, name => words(forced).has(name))

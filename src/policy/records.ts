@@ -11,21 +11,21 @@ export function makes<T extends Rec>(shape: RecordShape): (fields: Fields<T>) =>
 /** Constructors for the records of the scheduler's input. */
 export const make = {
   value: makes<values.Value>(values.ValueShape),
-  block: makes<values.Block>(values.BlockShape),
+  block: makes<values.NameValueSet>(values.NameValueSetShape),
   cib: makes<cib.Cib>(cib.CibShape),
   node: makes<cib.NodeEntry>(cib.NodeEntryShape),
-  peer: makes<cib.Peer>(cib.PeerShape),
-  failures: makes<cib.Failures>(cib.FailuresShape),
+  peer: makes<cib.NodeStateEntry>(cib.NodeStateEntryShape),
+  failures: makes<cib.FailCountEntry>(cib.FailCountEntryShape),
   promotion: makes<cib.Promotion>(cib.PromotionShape),
   history: makes<cib.History>(cib.HistoryShape),
-  outcome: makes<cib.Outcome>(cib.OutcomeShape),
+  outcome: makes<cib.OpHistoryEntry>(cib.OpHistoryEntryShape),
   resource: makes<cib.ResourceEntry>(cib.ResourceEntryShape),
   operation: makes<cib.Operation>(cib.OperationShape),
   location: makes<cib.Location>(cib.LocationShape),
-  colocation: makes<cib.Colocation>(cib.ColocationShape),
-  party: makes<cib.Party>(cib.PartyShape),
+  colocation: makes<cib.ColocationConstraint>(cib.ColocationConstraintShape),
+  party: makes<cib.ColocationSide>(cib.ColocationSideShape),
   order: makes<cib.Order>(cib.OrderShape),
-  among: makes<cib.Among>(cib.AmongShape),
+  among: makes<cib.SetOrder>(cib.SetOrderShape),
   ticket: makes<cib.Ticket>(cib.TicketShape),
 }
 

@@ -1,5 +1,5 @@
 import { primitivesOf } from '../../gen/policy/actions/notifications.ts'
-import type { Task, Work_ } from '../../gen/policy/state.ts'
+import type { SchedulerState, Task } from '../../gen/policy/state.ts'
 import type { Decision } from './decide.ts'
 import { actionsFor, resourceAt, roleName } from './lookup.ts'
 import { longName } from './names.ts'
@@ -45,7 +45,7 @@ export function changesOf({ work, input }: Decision): readonly Change[] {
  * Classifies the change of a primitive by its required actions: `Move`, `Recover`, `Stop`, … crm_simulate classifies by
  * roles instead (`stepsOf`). It shows a start into the promoted role as `Promote`, and lists other blocked actions.
  */
-export function changeOf(work: Work_, id: number): string | undefined {
+export function changeOf(work: SchedulerState, id: number): string | undefined {
   const { failed, active, place, managed } = resourceAt(work, id)
   if (!managed) return undefined
   const actions = actionsFor(work, id)

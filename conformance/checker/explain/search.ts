@@ -1,5 +1,5 @@
 import type { Join, Token } from '../../../gen/totem/evs/messages.ts'
-import type { Body, Mcasted } from '../../../gen/totem/types.ts'
+import type { Body, SequencedMessage } from '../../../gen/totem/types.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
 import { costs } from './costs.ts'
@@ -264,7 +264,7 @@ function deliverToken(
   const firsts = upcoming(ctx, here, token)
   let ready = here
   if (firsts.length > 0 && !here.ordinalKnown)
-    ready = { ...here, ordinalKnown: true, state: { ...state, sentEver: (firsts[0] as Mcasted).ordinal } }
+    ready = { ...here, ordinalKnown: true, state: { ...state, sentEver: (firsts[0] as SequencedMessage).ordinal } }
   if (state.phase !== 'Operational') return step(shadow, ready, input, after)
   const bodies = firsts.map(({ body }) => body)
   const left = sendQueueOf(state).size
@@ -304,11 +304,11 @@ function visit(
 }
 
 /** The new multicasts that the node originates from this packet on, up to its next packet of another kind. */
-function upcoming({ ahead, shadow }: SearchContext, { state }: Hypothesis, token: Token): Mcasted[] {
-  const found: Mcasted[] = []
+function upcoming({ ahead, shadow }: SearchContext, { state }: Hypothesis, token: Token): SequencedMessage[] {
+  const found: SequencedMessage[] = []
   for (const { message } of ahead) {
     if (message.kind !== 'Mcast') break
-    const { of } = message as unknown as { readonly of: Mcasted }
+    const { of } = message as unknown as { readonly of: SequencedMessage }
     if (
       of.from === shadow.self &&
       of.seq > token.seq &&

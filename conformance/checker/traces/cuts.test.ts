@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { tags } from '../../../gen/tags.ts'
 import { rec } from '../../../src/core/value.ts'
 import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
 import { linkMachines } from '../../../src/spec-loader/load.ts'
@@ -135,7 +136,7 @@ test('a violation that ended before the window does not count, and one that last
 })
 
 test('a node that was wrongly declared to be off is found when it forms a ring', () => {
-  const confirm = rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })
+  const confirm = rec({ kind: tags.SubmitRequest, id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })
   plans.confirmed = {
     nodes: 3,
     seed: 1,

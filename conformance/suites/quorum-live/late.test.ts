@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { rec, setOf } from '../../../src/core/value.ts'
@@ -124,7 +125,7 @@ function formed(members: readonly Member[], order: readonly Member[]): void {
   const ids = members.map(by => by.modelNode.self)
   const ring = rec({ rep: ids[0] ?? 0, seq: 0 })
   const sent = order.flatMap(by =>
-    [{ kind: 'Regular', ring, members: setOf(ids) }, { kind: 'Speak' }]
+    [{ kind: 'Regular', ring, members: setOf(ids) }, { kind: tags.SyncTurn }]
       .flatMap(signal => take(by, signal))
       .flatMap(signal =>
         signal.kind === 'Multicast' ? [{ from: by, payload: (signal as Named & { payload: Named }).payload }] : [],

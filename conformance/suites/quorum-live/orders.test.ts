@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import { initialState, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { rec, setOf } from '../../../src/core/value.ts'
@@ -34,7 +35,7 @@ function form(all: Map<number, RingMember>, members: readonly number[]): void {
   }
   const ring = rec({ rep: members[0] as number, seq: 0 })
   const sent = members.flatMap(from =>
-    [{ kind: 'Regular', ring, members: setOf([...members].sort()) }, { kind: 'Speak' }]
+    [{ kind: 'Regular', ring, members: setOf([...members].sort()) }, { kind: tags.SyncTurn }]
       .flatMap(signal => take(from, signal))
       .flatMap(one =>
         one.kind === 'Multicast' ? [{ from, payload: (one as Named & { payload: Named }).payload }] : [],

@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import type { Input, Named, NodeId } from '../../../src/core/machine.ts'
 import { type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { key, rec, setOf, type Value } from '../../../src/core/value.ts'
@@ -99,7 +100,7 @@ function outcomeOf(members: readonly RingMember[], states: readonly NodeState[],
     .join(' | ')
 }
 
-const speak = signalInput({ kind: 'Speak' })
+const speak = signalInput({ kind: tags.SyncTurn })
 const turnOfService = signalInput({ kind: 'Turn', service: votequorumService })
 const activate = signalInput({ kind: 'Activate', service: votequorumService })
 

@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { bringAllUp, type Event, faultsAt } from '../../../gen/survival/faults.ts'
-import type { Scene } from '../../../gen/survival/properties.ts'
+import type { ReactionResult } from '../../../gen/survival/properties.ts'
 import { isUp } from '../../../gen/survival/situation.ts'
+import { tags } from '../../../gen/tags.ts'
 import { eventText } from '../../../src/advise/cib/event-text.ts'
 import { placementsByResource } from '../../../src/advise/cib/overview.ts'
 import { scopeOf } from '../../../src/advise/cib/search/cluster-search.ts'
@@ -24,7 +25,8 @@ export function comparePlacements(name: string, text: string): Outcome {
     { tally: newTally(), over: async () => false },
   )
   const leftOut = (why: string) => ({ name, looks: 0, lines: [], leftOut: why })
-  if (search.start.finish.kind === 'Waits') return leftOut('its fence device fails, and none does in crm_simulate')
+  if (search.start.finish.kind === tags.AwaitsFencing)
+    return leftOut('its fence device fails, and none does in crm_simulate')
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-survival-'))
   try {
     const cluster = new SimulatedCib(folder, text)
@@ -45,7 +47,10 @@ export function comparePlacements(name: string, text: string): Outcome {
 }
 
 /** Returns event sequences: the loss and return of each node, one standby and its end, and one resource that fails to start. */
-function schedulesFrom({ at, survey }: Scene, { failing, devices, start }: Scope): readonly (readonly Event[])[] {
+function schedulesFrom(
+  { at, survey }: ReactionResult,
+  { failing, devices, start }: Scope,
+): readonly (readonly Event[])[] {
   const faults = faultsAt(at, survey, survey.available, failing, devices).items
   // Agents set promotion scores when they start, but crm_simulate runs no agents, so recovery is not compared for promotable clones.
   const length = survey.services.values.some(one => one.promotable) ? 1 : 2
@@ -87,7 +92,7 @@ function compared(
   })
 }
 
-function differences({ survey }: Scene, simulated: string, subject: Subject): readonly string[] {
+function differences({ survey }: ReactionResult, simulated: string, subject: Subject): readonly string[] {
   const theirs = placementsIn(simulated)
   return Object.entries(placementsByResource(survey, subject)).flatMap(([name, where]) => {
     const [ours, other] = [JSON.stringify(where), JSON.stringify(theirs[name])]

@@ -1,6 +1,7 @@
-import type { Shoot, Survey } from '../../../gen/cluster/fencer.ts'
-import type { Run } from '../../../gen/cluster/messages.ts'
+import type { CallFenceAgent, QueryTopology } from '../../../gen/cluster/fencer.ts'
+import type { RunAgent } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { NodeStep } from '../../../src/core/stack.ts'
 import { List, mapOf, rec, setOf } from '../../../src/core/value.ts'
@@ -53,15 +54,15 @@ export function resources(fencing = true, { more = '', sections = '', names = []
     },
     respond: (sim, node, step) => {
       for (const signal of signalsOf(step)) {
-        if (signal.kind === 'Run') {
-          const { job } = signal as unknown as Run
+        if (signal.kind === tags.RunAgent) {
+          const { job } = signal as unknown as RunAgent
           sim.clock.at(sim.clock.now() + (job.task === 'stop' ? 300 : 30), () => {
             if (!sim.up(node)) return void running.delete(node)
             const code = runAgent(running, node, job)
-            sim.signal(node, rec({ kind: 'Ended', job, ending: rec({ status: 0, code, at: 0, reason: '' }) }))
+            sim.signal(node, rec({ kind: tags.AgentExited, job, ending: rec({ status: 0, code, at: 0, reason: '' }) }))
           })
         }
-        if (signal.kind === 'Survey') {
+        if (signal.kind === tags.QueryTopology) {
           const power = rec({
             name: 'power',
             check: null,
@@ -76,15 +77,18 @@ export function resources(fencing = true, { more = '', sections = '', names = []
           })
           const topology = rec({ levels: new List([]), devices: List.of(power) })
           sim.clock.at(sim.clock.now(), () =>
-            sim.signal(node, rec({ kind: 'Surveyed', node: (signal as Survey).node, topology })),
+            sim.signal(node, rec({ kind: tags.TopologyResult, node: (signal as QueryTopology).node, topology })),
           )
         }
-        if (signal.kind === 'Shoot') {
-          const { device, node: victim } = signal as unknown as Shoot
+        if (signal.kind === tags.CallFenceAgent) {
+          const { device, node: victim } = signal as unknown as CallFenceAgent
           sim.clock.at(sim.clock.now() + 30, () => {
             if (sim.up(victim)) sim.crash(victim, 'now')
             running.delete(victim)
-            sim.signal(node, rec({ kind: 'Shot', device, node: victim, done: true, inconclusive: false }))
+            sim.signal(
+              node,
+              rec({ kind: tags.FenceAgentResult, device, node: victim, done: true, inconclusive: false }),
+            )
           })
         }
       }

@@ -1,5 +1,5 @@
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
-import type { Site_ } from '../../../gen/survival/faults.ts'
+import type { FixedSetup } from '../../../gen/survival/faults.ts'
 import { mapOf } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
 import type { Decision } from '../../policy/decide.ts'
@@ -8,7 +8,7 @@ import { parametersIn } from '../../policy/parameters.ts'
 import type { Term } from './terms.ts'
 
 /** For each node, the longest fencing that succeeds: every level runs to its timeouts. Empty if nothing fences the node. */
-export function fenceTimes({ input, work }: Decision, { fencer }: Site_): readonly (readonly Term[])[] {
+export function fenceTimes({ input, work }: Decision, { fencer }: FixedSetup): readonly (readonly Term[])[] {
   const settings = merged(input.cib.settings, emptyContext)
   const option = (name: string): string =>
     (settings.get(`fencing-${name}`) ?? settings.get(`stonith-${name}`))?.text ?? ''
@@ -42,7 +42,7 @@ export function fenceTimes({ input, work }: Decision, { fencer }: Site_): readon
  * The nodes whose fencing may be impossible, if the transition fences any. A target may come last, when only itself and the nodes that
  * are spared can call its devices. Resources move, so a node without any device counts even if it is no target now.
  */
-export function unfenceableNodes({ input, work }: Decision, { fencer }: Site_): string[] {
+export function unfenceableNodes({ input, work }: Decision, { fencer }: FixedSetup): string[] {
   const hosts = input.nodes.map((_, host) => host).filter(host => hostAt(work, host).reach !== 'Guest')
   const spared = hosts.filter(host => !hostAt(work, host).unclean)
   if (fencer.watchdog || spared.length === hosts.length) return []

@@ -1,9 +1,10 @@
 import { longestTicketWait } from '../../../gen/cluster/controller/overdue-plans.ts'
 import { renewalDelay } from '../../../gen/cluster/controller/plan-digests.ts'
 import { withoutFencing } from '../../../gen/cluster/planner/dead-man.ts'
-import { type Action, promoted, topOf, type Work_ } from '../../../gen/policy/state.ts'
+import { type Action, promoted, type SchedulerState, topOf } from '../../../gen/policy/state.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { applyEvent, asRecorded, bringAllUp } from '../../../gen/survival/faults.ts'
+import { tags } from '../../../gen/tags.ts'
 import { rec } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
 import { type Decision, decideOn } from '../../policy/decide.ts'
@@ -58,7 +59,7 @@ export function stopTimes(input: PolicyInput): (ticket: string) => StopTime | un
 
 /** Each member may wait for its plans in turn. If only some abandon theirs, the members form a new ring. */
 function slowPlans({ work }: Decision): Term {
-  const members = work.hosts.items.filter(one => one.reach === 'Member').length
+  const members = work.hosts.items.filter(one => one.reach === tags.ClusterMember).length
   return { what: 'plans that are slow or hang', ms: members * longestTicketWait + (members > 1 ? renewalDelay : 0) }
 }
 
@@ -69,7 +70,7 @@ interface Dependent {
   readonly active: boolean
 }
 
-function dependentsOf(work: Work_, ticket: string): Dependent[] {
+function dependentsOf(work: SchedulerState, ticket: string): Dependent[] {
   const leaves = (resource: number, task: Dependent['task']): Dependent[] => {
     const { members, active, role } = resourceAt(work, resource)
     if (members.size > 0) return members.items.flatMap(one => leaves(one, task))
@@ -180,7 +181,7 @@ function beforeTransition(decision: Decision): Term[] {
 }
 
 /** Graham's bound for list scheduling: the longest path, plus the other work divided by the number of slots. */
-function throttled(work: Work_, otherMs: number): readonly Term[] {
+function throttled(work: SchedulerState, otherMs: number): readonly Term[] {
   const options = merged(work.cib.settings, emptyContext)
   return longest(
     ['batch-limit', 'node-action-limit'].map(name => {

@@ -1,6 +1,7 @@
 import type { Order } from '../../../gen/policy/cib.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
-import type { Bar, Lack } from '../../../gen/survival/lacks.ts'
+import type { NodeObstacle, Outage } from '../../../gen/survival/lacks.ts'
+import { tags } from '../../../gen/tags.ts'
 import { isManual } from '../../policy/edits/placement.ts'
 import {
   addConstraint,
@@ -48,11 +49,11 @@ function changesFor({ violation, events }: Counterexample, subject: Subject): re
   }
 }
 
-function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): readonly Change[] {
+function forLack({ goal, cause }: Outage, already: boolean, subject: Subject): readonly Change[] {
   const top = subject.top(goal.name)
   if (cause.kind === 'Unmanaged') return [setMeta(top, 'is-managed', 'true')]
-  if (cause.kind !== 'Barred') return []
-  const failures = (one: Bar) => Number(one.obstacle.kind === 'Threshold')
+  if (cause.kind !== tags.NoEligibleNode) return []
+  const failures = (one: NodeObstacle) => Number(one.obstacle.kind === 'Threshold')
   return cause.bars.items
     .toSorted((a, b) => failures(b) - failures(a))
     .flatMap(({ host, obstacle }) => {
@@ -66,7 +67,7 @@ function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): rea
           return liftBan(obstacle.constraint, subject)
         case 'Colocated':
           return relaxColocation(obstacle.constraint, subject)
-        case 'Unlisted':
+        case tags.NotOptedIn:
           return addConstraint(`add a location constraint with score 0 for ${top} on ${node}`, 'rsc_location', {
             rsc: top,
             node,

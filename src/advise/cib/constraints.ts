@@ -1,4 +1,4 @@
-import type { Colocation } from '../../../gen/policy/cib.ts'
+import type { ColocationConstraint } from '../../../gen/policy/cib.ts'
 import { promoted } from '../../../gen/policy/state.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import { isPromotable, isTrue } from './configured.ts'
@@ -56,7 +56,7 @@ function isAddress(id: string, subject: Subject): boolean {
     : /IPaddr|IPv6addr/.test(element?.attributes.type ?? '')
 }
 
-function colocatedGroupMember(one: Colocation, subject: Subject): CibFinding[] {
+function colocatedGroupMember(one: ColocationConstraint, subject: Subject): CibFinding[] {
   const member = subject.resources.get(subject.name(one.dependent.resource))
   const group = member?.parent
   if (group?.element.name !== 'group' || group.members[0] === member) return []
@@ -72,14 +72,14 @@ function colocatedGroupMember(one: Colocation, subject: Subject): CibFinding[] {
   ]
 }
 
-function groupAntiColocation(one: Colocation, subject: Subject): CibFinding[] {
+function groupAntiColocation(one: ColocationConstraint, subject: Subject): CibFinding[] {
   const [primary, dependent] = subject.ends(one)
   if (one.score >= 0 || isBan(one) || subject.resources.get(dependent)?.element.name !== 'group') return []
   const meaning = `${one.name} (${one.score}) makes the node of ${primary} negative for ${dependent}. Pacemaker 2.1.5 then leaves a failed member stopped rather than move the group there, however small the score.`
   return [finding('note', 'grouped', subject.lines(one.name), meaning, 'clean up after each failure')]
 }
 
-function confinesClone(one: Colocation, subject: Subject): boolean {
+function confinesClone(one: ColocationConstraint, subject: Subject): boolean {
   const [primary, dependent] = subject.ends(one)
   const clone = subject.resources.get(dependent)
   if (!clone || !subject.isCloned(dependent) || subject.isCloned(primary)) return false
@@ -87,7 +87,7 @@ function confinesClone(one: Colocation, subject: Subject): boolean {
   return !meant && one.dependent.role !== promoted && one.attribute === '#uname' && subject.input.nodes.length > 1
 }
 
-function confinedClone(one: Colocation, subject: Subject): CibFinding {
+function confinedClone(one: ColocationConstraint, subject: Subject): CibFinding {
   const [primary, dependent] = subject.ends(one)
   const clone = subject.resources.get(dependent)
   const meaning = `${one.name} may be reversed: it confines the clone ${dependent} to one node, that of ${primary}, and stops it on all others.`
@@ -96,7 +96,7 @@ function confinedClone(one: Colocation, subject: Subject): CibFinding {
   return finding('warning', 'directed', subject.lines(one.name), meaning, `colocate ${primary} with ${partner} instead`)
 }
 
-function reversedColocation(one: Colocation, subject: Subject): CibFinding {
+function reversedColocation(one: ColocationConstraint, subject: Subject): CibFinding {
   const [primary, dependent] = subject.ends(one)
   const meaning = `${one.name} may be reversed: ${dependent} starts before ${primary}, yet is placed relative to it, and stops when ${primary} cannot run.`
   const isSerious = subject.isCloned(dependent) && !subject.isCloned(primary)
@@ -110,7 +110,7 @@ function reversedColocation(one: Colocation, subject: Subject): CibFinding {
 }
 
 /** A resource that runs with the promoted instance, and waits only for its start, may start before the promotion. */
-function orderedOnStart(one: Colocation, subject: Subject): CibFinding[] {
+function orderedOnStart(one: ColocationConstraint, subject: Subject): CibFinding[] {
   const [primary, dependent] = subject.ends(one)
   if (one.primary.role !== promoted || one.dependent.role === promoted) return []
   const bound = subject.boundTo(dependent)
@@ -137,7 +137,7 @@ function orderedOnStart(one: Colocation, subject: Subject): CibFinding[] {
   ]
 }
 
-function withoutOrder(mandatory: readonly Colocation[], subject: Subject): CibFinding[] {
+function withoutOrder(mandatory: readonly ColocationConstraint[], subject: Subject): CibFinding[] {
   if (mandatory.length === 0) return []
   const pairs = mandatory.map(one => subject.ends(one))
   const meaning = `Colocated, but started and stopped in any order: ${some(pairs.map(([a, b]) => `${b} with ${a}`))}.`

@@ -1,4 +1,4 @@
-import type { Colocation, Location } from '../../../gen/policy/cib.ts'
+import type { ColocationConstraint, Location } from '../../../gen/policy/cib.ts'
 import { promoted } from '../../../gen/policy/state.ts'
 import { type CibFinding, finding, some } from './finding.ts'
 import { edgesOf, reachable, undirected } from './graph.ts'
@@ -31,7 +31,7 @@ function bannedPreferences(subject: Subject): CibFinding[] {
 
 /** Finds mandatory anti-colocations between colocated resources. Clones are skipped, as a colocation binds only one instance. */
 function conflictingColocations(subject: Subject): CibFinding[] {
-  const isPlain = (one: Colocation) =>
+  const isPlain = (one: ColocationConstraint) =>
     one.attribute === '#uname' && !subject.ends(one).some(top => subject.isCloned(top))
   const plain = subject.colocations.filter(isPlain)
   const mandatory = plain.filter(isMandatory)

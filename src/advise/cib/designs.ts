@@ -1,12 +1,13 @@
 import { unpromoted } from '../../../gen/policy/state.ts'
-import type { Bar } from '../../../gen/survival/lacks.ts'
+import type { NodeObstacle } from '../../../gen/survival/lacks.ts'
+import { tags } from '../../../gen/tags.ts'
 import { agentManaged } from './agent-managed.ts'
 import { outermost } from './configured.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Why a resource is meant to stay stopped after a fault, if the configuration shows that it is. */
-export function whyStoppedByDesign(name: string, bars: readonly Bar[], subject: Subject): string | undefined {
-  if (!bars.every(({ obstacle: { kind } }) => kind === 'Banned' || kind === 'Colocated' || kind === 'Unlisted'))
+export function whyStoppedByDesign(name: string, bars: readonly NodeObstacle[], subject: Subject): string | undefined {
+  if (!bars.every(({ obstacle: { kind } }) => kind === 'Banned' || kind === 'Colocated' || kind === tags.NotOptedIn))
     return undefined
   const own = subject.colocations.filter(one => subject.ends(one)[1] === subject.top(name))
   const yielding = own.find(one => isBan(one) && stopsBeforePrimary(subject.ends(one), subject))

@@ -1,5 +1,6 @@
 import type { Event } from '../../../gen/survival/faults.ts'
-import type { Bar, Obstacle } from '../../../gen/survival/lacks.ts'
+import type { NodeObstacle, Obstacle } from '../../../gen/survival/lacks.ts'
+import { tags } from '../../../gen/tags.ts'
 import { scoreText } from '../../policy/scores.ts'
 import { some } from './finding.ts'
 import { edgesOf } from './graph.ts'
@@ -48,7 +49,7 @@ export function eventText(event: Event, subject: Subject): string {
  * Explains why a resource cannot run on some nodes. A `Bar` is a node and the obstacle on it. Nodes with the same obstacle share a
  * sentence, and each sentence has a leading space: ` Not on a and b: …`
  */
-export function barsText(bars: readonly Bar[], subject: Subject): string {
+export function barsText(bars: readonly NodeObstacle[], subject: Subject): string {
   const nodes = [...edgesOf(bars.map(one => [obstacleText(one.obstacle, subject), subject.node(one.host)] as const))]
   const more = nodes.slice(maxReasons).flatMap(([, names]) => names)
   const sentences = nodes.slice(0, maxReasons).map(([why, names]) => ` Not on ${some(names)}: ${why}.`)
@@ -58,7 +59,7 @@ export function barsText(bars: readonly Bar[], subject: Subject): string {
 const maxReasons = 4
 
 /** The ids of the constraints that cause these obstacles. */
-export function constraintsIn(bars: readonly Bar[]): readonly string[] {
+export function constraintsIn(bars: readonly NodeObstacle[]): readonly string[] {
   return bars.flatMap(({ obstacle }) => ('constraint' in obstacle ? obstacle.constraint : []))
 }
 
@@ -70,15 +71,15 @@ function obstacleText(obstacle: Obstacle, subject: Subject): string {
       const finite = subject.locations.every(one => one.name !== obstacle.constraint || !isBan(one))
       return `${obstacle.constraint} ${finite ? 'makes its score negative, which acts as a ban' : 'bans it'}`
     }
-    case 'Unlisted':
+    case tags.NotOptedIn:
       return 'symmetric-cluster is false, and no location constraint allows it there'
-    case 'Unwilling':
+    case tags.NoPromotionScore:
       return 'its agent sets a negative promotion score, or none'
     case 'Colocated':
       return colocationText(obstacle.constraint, subject)
-    case 'Behind':
+    case tags.OrderedAfter:
       return `it is blocked by ordering constraint ${obstacle.constraint}`
-    case 'GivenUp':
+    case tags.StoppedOnFailure:
       return 'an operation with on-fail=stop has failed'
     case 'Scored':
       return obstacle.because

@@ -1,11 +1,12 @@
-import type { Deed } from '../../../gen/cluster/steps.ts'
+import type { StepCommand } from '../../../gen/cluster/steps.ts'
 import { reasonsOf } from '../../../gen/policy/assign/node-scores.ts'
-import type { Colocation } from '../../../gen/policy/cib.ts'
-import { promoted, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import type { ColocationConstraint } from '../../../gen/policy/cib.ts'
+import { promoted, type SchedulerState, unpromoted } from '../../../gen/policy/state.ts'
 import { confirms, type Fencer, kills } from '../../../gen/survival/fencer.ts'
-import type { Scene } from '../../../gen/survival/properties.ts'
+import type { ReactionResult } from '../../../gen/survival/properties.ts'
 import { isUp, kindOf } from '../../../gen/survival/situation.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Assumption } from './assumptions.ts'
 import { some } from './finding.ts'
 import { edgesOf } from './graph.ts'
@@ -53,13 +54,13 @@ export interface Overview {
 export function overviewOf(
   subject: Subject,
   { whole, start, recorded, losses, sightings }: EarlyResults,
-  work: Work_,
+  work: SchedulerState,
   assumptions: readonly Assumption[],
 ): Overview {
   return {
     assumptions,
     nodes: subject.input.nodes.map(one => one.name),
-    next: recorded?.scene.finish.kind === 'Rests' ? actionsText(recorded.scene.done.items, subject) : [],
+    next: recorded?.scene.finish.kind === tags.BecomesQuiescent ? actionsText(recorded.scene.done.items, subject) : [],
     offline: recorded
       ? subject.input.cib.nodes.items.flatMap(one => (kindOf(one) === 'cluster' && !isUp(one) ? one.name : []))
       : [],
@@ -78,27 +79,33 @@ export function placementsByResource({ services }: Survey, subject: Subject): Pl
   return Object.fromEntries(all.map(([name, one]) => [name, { on: named(one.hosts), promoted: named(one.leaders) }]))
 }
 
-function lossOf(host: number, { at, survey, finish, done }: Scene, fencer: Fencer, subject: Subject): Loss {
+function lossOf(host: number, { at, survey, finish, done }: ReactionResult, fencer: Fencer, subject: Subject): Loss {
   return {
     node: subject.node(host),
-    fenced: done.items.flatMap(one => (one.kind === 'Fences' && one.action !== 'on' ? subject.node(one.host) : [])),
+    fenced: done.items.flatMap(one =>
+      one.kind === tags.FenceNode && one.action !== 'on' ? subject.node(one.host) : [],
+    ),
     ...(confirms(fencer, at, host) && !kills(fencer, at, host) && { feigned: true }),
-    blocked: finish.kind === 'Waits',
+    blocked: finish.kind === tags.AwaitsFencing,
     quorate: at.cib.quorate,
     resources: placementsByResource(survey, subject),
   }
 }
 
 /** The reasons for each placement: colocations, or else location constraints, or else stickiness. A group's members share them. */
-function placementReasons({ services, available }: Survey, work: Work_, subject: Subject): Overview['reasons'] {
+function placementReasons(
+  { services, available }: Survey,
+  work: SchedulerState,
+  subject: Subject,
+): Overview['reasons'] {
   const everywhere = new Set(
     services.values.flatMap(one => (one.cloned && available.items.every(h => one.hosts.has(h)) ? one.top : [])),
   )
   // A primary that runs on every node does not influence the placement.
-  const chooses = ({ primary }: Colocation) =>
+  const chooses = ({ primary }: ColocationConstraint) =>
     primary.role === promoted || primary.role === unpromoted || !everywhere.has(subject.top(primary.resource))
   const hostsOf = edgesOf(services.values.flatMap(({ top, hosts }) => hosts.items.map(host => [top, host] as const)))
-  const isMet = (one: Colocation): boolean => {
+  const isMet = (one: ColocationConstraint): boolean => {
     const [primary = [], dependent = []] = subject.ends(one).map(top => hostsOf.get(top))
     return isMandatory(one) || isBan(one) || one.score > 0 === dependent.some(host => primary.includes(host))
   }
@@ -127,7 +134,7 @@ function placementReasons({ services, available }: Survey, work: Work_, subject:
 }
 
 /** Describes the actions. Consecutive actions of one kind are grouped by node. */
-function actionsText(deeds: readonly Deed[], subject: Subject): readonly string[] {
+function actionsText(deeds: readonly StepCommand[], subject: Subject): readonly string[] {
   const runs: { verb: string; names: string[]; where: string }[] = []
   const add = (verb: string, name: string, where: string) => {
     const last = runs.slice(runs.findLastIndex(one => one.verb !== verb) + 1).find(one => one.where === where)
@@ -136,8 +143,8 @@ function actionsText(deeds: readonly Deed[], subject: Subject): readonly string[
   }
   const migrated = new Set<string>()
   for (const deed of deeds) {
-    if (deed.kind === 'Fences') add(deed.action === 'on' ? 'unfence' : 'fence', subject.node(deed.host), '')
-    if (deed.kind !== 'Runs') continue
+    if (deed.kind === tags.FenceNode) add(deed.action === 'on' ? 'unfence' : 'fence', subject.node(deed.host), '')
+    if (deed.kind !== tags.RunOperation) continue
     const { task, name } = deed.job
     if (task === 'migrate_from') {
       migrated.add(name)

@@ -1,6 +1,7 @@
-import type { Work_ } from '../../../gen/policy/state.ts'
-import { type Bar, obstaclesToStart } from '../../../gen/survival/lacks.ts'
+import type { SchedulerState } from '../../../gen/policy/state.ts'
+import { type NodeObstacle, obstaclesToStart } from '../../../gen/survival/lacks.ts'
 import type { Service, Survey } from '../../../gen/survival/survey.ts'
+import { tags } from '../../../gen/tags.ts'
 import { cleanUp } from './changes.ts'
 import { barsText } from './event-text.ts'
 import { type CibFinding, finding, some } from './finding.ts'
@@ -10,13 +11,13 @@ interface Placed {
   readonly name: string
   readonly service: Service
   /** Why it cannot run on each of the other nodes. */
-  readonly bars: readonly Bar[]
+  readonly bars: readonly NodeObstacle[]
 }
 
 /** Finds nodes from which resources are excluded before any fault. `work` and `survey` describe the cluster in that state. */
 export function placementFindings(
   subject: Subject,
-  work: Work_,
+  work: SchedulerState,
   { services, available }: Survey,
 ): readonly CibFinding[] {
   const all = [...services].flatMap(([name, service]) =>
@@ -54,7 +55,7 @@ function permanentFailCountBans({ name, bars }: Placed, subject: Subject): CibFi
 }
 
 function unlisted({ service: { cloned, top }, bars }: Placed, subject: Subject): CibFinding[] {
-  const missed = bars.filter(one => one.obstacle.kind === 'Unlisted')
+  const missed = bars.filter(one => one.obstacle.kind === tags.NotOptedIn)
   if (!cloned || missed.length === 0 || subject.resources.get(top)?.meta.has('clone-max')) return []
   const meaning = `${top} does not run on all nodes.${barsText(missed, subject)}`
   return [
@@ -69,7 +70,7 @@ function unlisted({ service: { cloned, top }, bars }: Placed, subject: Subject):
 }
 
 /** Finds a node that only votes but is still probed. It seldom has the software that a probe needs. */
-function needlessProbes(host: number, all: readonly Placed[], subject: Subject, work: Work_): CibFinding[] {
+function needlessProbes(host: number, all: readonly Placed[], subject: Subject, work: SchedulerState): CibFinding[] {
   const bans = all.flatMap(({ bars }) =>
     bars.flatMap(({ host: h, obstacle }) => (h === host && obstacle.kind === 'Banned' ? obstacle.constraint : [])),
   )

@@ -1,4 +1,5 @@
 import { promoted } from '../../../gen/policy/state.ts'
+import { tags } from '../../../gen/tags.ts'
 import { mapOf } from '../../core/value.ts'
 import { readBoolean } from '../../formats/cib/data-types.ts'
 import { knownAgent } from '../../policy/known-agents.ts'
@@ -111,7 +112,7 @@ function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
         (subject.isCloned(dependent.resource) && dependent.role !== promoted)),
   )
   const together = undirected(binding.map(one => subject.ends(one)))
-  const among = subject.input.cib.constraints.items.flatMap(one => (one.kind === 'OrderedAmong' ? one._1.order : []))
+  const among = subject.input.cib.constraints.items.flatMap(one => (one.kind === tags.RscSetOrder ? one._1.order : []))
   const orders = [...subject.orders, ...among].filter(one => one.strength !== 'Serialize')
   const edgeOf = (one: (typeof orders)[number]): readonly [later: string, earlier: string] => {
     const [first, next] = subject.ends(one)

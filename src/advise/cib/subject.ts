@@ -1,5 +1,6 @@
-import type { Colocation, Location, Order } from '../../../gen/policy/cib.ts'
+import type { ColocationConstraint, Location, Order } from '../../../gen/policy/cib.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
+import { tags } from '../../../gen/tags.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import type { Document } from '../../policy/document.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
@@ -15,7 +16,7 @@ export class Subject {
   readonly options: ReadonlyMap<string, Setting>
   readonly defaults: ReadonlyMap<string, Setting>
   readonly locations: readonly Location[]
-  readonly colocations: readonly Colocation[]
+  readonly colocations: readonly ColocationConstraint[]
   readonly orders: readonly Order[]
   readonly #colocated: ReadonlyMap<string, readonly string[]>
   readonly #indices: ReadonlyMap<string, number>
@@ -32,9 +33,9 @@ export class Subject {
     this.options = settings('crm_config', 'cluster_property_set')
     this.defaults = settings('rsc_defaults', 'meta_attributes')
     const all = this.input.cib.constraints.items
-    this.locations = all.flatMap(one => (one.kind === 'Places' ? one._1 : []))
-    this.colocations = all.flatMap(one => (one.kind === 'Together' ? one._1 : []))
-    this.orders = all.flatMap(one => (one.kind === 'Ordered' ? one._1 : []))
+    this.locations = all.flatMap(one => (one.kind === tags.RscLocation ? one._1 : []))
+    this.colocations = all.flatMap(one => (one.kind === tags.RscColocation ? one._1 : []))
+    this.orders = all.flatMap(one => (one.kind === tags.RscOrder ? one._1 : []))
     this.#indices = new Map(this.input.resources.map((one, at) => [one.entry.name, at]))
     this.#colocated = undirected(this.colocations.filter(one => one.score > 0).map(one => this.ends(one)))
   }
@@ -76,7 +77,7 @@ export class Subject {
   }
 
   /** The top-level resources of a constraint: the primary (or first), then the dependent (or then). */
-  ends(one: Colocation | Order): readonly [string, string] {
+  ends(one: ColocationConstraint | Order): readonly [string, string] {
     return 'first' in one
       ? [this.top(one.first), this.top(one.next)]
       : [this.top(one.primary.resource), this.top(one.dependent.resource)]

@@ -1,11 +1,11 @@
-import type { Colocation } from '../../../gen/policy/cib.ts'
+import type { ColocationConstraint } from '../../../gen/policy/cib.ts'
 import { promoted, unpromoted } from '../../../gen/policy/state.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import type { Subject } from './subject.ts'
 
 /** The ids of the colocations that a placement violates although both resources run. */
 export function unmetColocations({ services }: Survey, subject: Subject): readonly string[] {
-  const hostsOf = ({ resource, role }: Colocation['primary']) => {
+  const hostsOf = ({ resource, role }: ColocationConstraint['primary']) => {
     const name = subject.name(resource)
     const own = services.get(name)
     return (own ? [own] : services.values.filter(one => one.top === subject.top(resource))).flatMap(

@@ -1,7 +1,8 @@
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { isRepair } from '../../../gen/survival/faults.ts'
-import type { Bar, Goal, Lack } from '../../../gen/survival/lacks.ts'
+import type { Goal, NodeObstacle, Outage } from '../../../gen/survival/lacks.ts'
 import type { Violation } from '../../../gen/survival/properties.ts'
+import { tags } from '../../../gen/tags.ts'
 import { knownAgent } from '../../policy/known-agents.ts'
 import { agentManaged, isRecorded } from './agent-managed.ts'
 import { type Change, cleanUp } from './changes.ts'
@@ -108,7 +109,7 @@ function disturbed(
  * Describes a resource that is not running or, with `goal.leads`, not promoted. `followers` are the goals that are unmet only because
  * this one is. `already` means that the violation occurs without any fault.
  */
-function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterexample, subject: Subject): Wording {
+function stranded({ goal, cause, followers }: Outage, { events, scope }: Counterexample, subject: Subject): Wording {
   const already = events.length === 0
   const base = {
     ...({ property: already ? 'allRun' : 'survives', severity: already ? 'error' : 'warning' } as const),
@@ -147,7 +148,7 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterex
       return { ...base, severity: 'note', sentence: because(`: it depends on not owning the ticket ${cause.ticket}.`) }
     case 'Ticketless':
       return { ...base, severity: 'note', sentence: because(`: the ticket ${cause.ticket} is not granted here.`) }
-    case 'Barred': {
+    case tags.NoEligibleNode: {
       const bars = cause.bars.items
       const others = already
         ? subject.input.nodes.filter((one, h) => one.kind === 'cluster' && !bars.some(bar => bar.host === h))
@@ -180,12 +181,12 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterex
   }
 }
 
-function adviceFor({ name }: Goal, bars: readonly Bar[]): string {
-  const has = (kind: Bar['obstacle']['kind']) => bars.some(one => one.obstacle.kind === kind)
+function adviceFor({ name }: Goal, bars: readonly NodeObstacle[]): string {
+  const has = (kind: NodeObstacle['obstacle']['kind']) => bars.some(one => one.obstacle.kind === kind)
   if (bars.length === 0) return 'make a node available'
-  if (has('Unwilling'))
+  if (has(tags.NoPromotionScore))
     return "check the agent's log for the cause; no location constraint outweighs a score of -INFINITY"
-  if (has('GivenUp')) return `${cleanUp(name).text}; with on-fail=restart the cluster recovers by itself`
+  if (has(tags.StoppedOnFailure)) return `${cleanUp(name).text}; with on-fail=restart the cluster recovers by itself`
   return has('Threshold')
     ? `${cleanUp(name).text}, or set failure-timeout`
     : `allow ${name} and its dependencies on another node`

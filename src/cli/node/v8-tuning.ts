@@ -1,5 +1,6 @@
 import { setFlagsFromString } from 'node:v8'
-import type { Expecting } from '../../../gen/cluster/messages.ts'
+import type { SatellitesExpected } from '../../../gen/cluster/messages.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
 import { setHeapPolicy } from '../../runtime/host/heap.ts'
@@ -30,10 +31,10 @@ export function optimiseForTraffic(): Service {
   const delivered = (): void => void (++deliveries === 1000 && setBudget(budgets.usual))
   // With this many satellites, computing a transition delays the ring.
   const expects = (signal: Named): void =>
-    void ((signal as Expecting).satellites.size >= 50 && setBudget(budgets.usual))
+    void ((signal as SatellitesExpected).satellites.size >= 50 && setBudget(budgets.usual))
   return {
     handlerFor: kind =>
-      kind === 'CpgDeliver' || kind === 'Adopted' ? delivered : kind === 'Expecting' ? expects : undefined,
+      kind === 'CpgDeliver' || kind === 'Adopted' ? delivered : kind === tags.SatellitesExpected ? expects : undefined,
   }
 }
 

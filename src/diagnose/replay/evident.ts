@@ -1,4 +1,5 @@
 import { stopped, unpromoted } from '../../../gen/policy/state.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { causeText } from '../../policy/causes.ts'
 import type { Decision } from '../../policy/decide.ts'
@@ -47,7 +48,8 @@ export function evidentReason(inquiry: Inquiry, disruption: Disruption): Reason 
   if (target === unpromoted && what === 'Demote')
     return { ...configured(`the target-role of ${name} is Unpromoted`), kind: 'target-role' }
   if (place !== from) return undefined
-  if (causes.includes('Redefined')) return configured(`a parameter of ${name} changed, and the agent cannot reload it`)
+  if (causes.includes(tags.DefinitionChanged))
+    return configured(`a parameter of ${name} changed, and the agent cannot reload it`)
   if (!failed || causes.includes('MultiplyActive') || failureText(work, id, from) === '') return undefined
   return {
     kind: 'failure',

@@ -1,5 +1,5 @@
 import { infinity } from '../../../gen/policy/scores.ts'
-import { type Pull, promoted, type Spot } from '../../../gen/policy/state.ts'
+import { type LocationScores, promoted, type ResolvedColocation } from '../../../gen/policy/state.ts'
 import { failCountOn, reachedThreshold } from '../../../gen/policy/unpack/failures.ts'
 import { agentManaged } from '../../advise/cib/agent-managed.ts'
 import { clearAdvice } from '../../advise/cib/leftovers.ts'
@@ -81,7 +81,7 @@ function suspectsOf(inquiry: Inquiry, disruption: Disruption): readonly Suspect[
 }
 
 /** By how much a location constraint prefers another node to this one. */
-function margin({ scores }: Spot, from: number): number {
+function margin({ scores }: LocationScores, from: number): number {
   const own = scores.at(from) ?? 0
   return Math.max(0, ...scores.items.map(one => one ?? 0)) - own
 }
@@ -107,7 +107,7 @@ function threshold(inquiry: Inquiry, id: number, from: number): Suspect {
   return { ...reason, remedies: [settingMeta(name, 'migration-threshold', String(count + 1))] }
 }
 
-function colocation({ decision: { work } }: Inquiry, { name, dependent, primary, score }: Pull): Suspect {
+function colocation({ decision: { work } }: Inquiry, { name, dependent, primary, score }: ResolvedColocation): Suspect {
   const [own, other] = [resourceAt(work, dependent).name, resourceAt(work, primary).name]
   return {
     kind: 'colocation',
@@ -131,7 +131,7 @@ function ticket(name: string, standby: boolean): Suspect {
   }
 }
 
-function location(inquiry: Inquiry, spot: Spot, { id: primitive, from }: Disruption): Suspect | undefined {
+function location(inquiry: Inquiry, spot: LocationScores, { id: primitive, from }: Disruption): Suspect | undefined {
   const { decision, subject } = inquiry
   const { work } = decision
   const node = hostAt(work, from).name

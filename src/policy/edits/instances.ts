@@ -1,5 +1,5 @@
 import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
-import type { Resource, Work_ } from '../../../gen/policy/state.ts'
+import type { Resource, SchedulerState } from '../../../gen/policy/state.ts'
 import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
@@ -13,7 +13,7 @@ interface Instance {
   readonly nodes: readonly string[]
 }
 
-const unpacked = new WeakMap<Element, Work_>()
+const unpacked = new WeakMap<Element, SchedulerState>()
 
 /** The primitive instances of a resource as the scheduler reads them: with inherited meta-attributes, and their status. */
 export function instancesOf(root: Element, id: string): readonly Instance[] {

@@ -1,5 +1,12 @@
 import { configuredMonitors } from '../../../gen/policy/actions/recurring.ts'
-import { type Action, activeNodeOf, promoted, type Task, topOf, type Work_ } from '../../../gen/policy/state.ts'
+import {
+  type Action,
+  activeNodeOf,
+  promoted,
+  type SchedulerState,
+  type Task,
+  topOf,
+} from '../../../gen/policy/state.ts'
 import { historyOn } from '../../../gen/policy/unpack/failures.ts'
 import { cloneMax, cloneNodeMax, promotedMax, promotedNodeMax } from '../../../gen/policy/unpack/resources.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
@@ -73,7 +80,7 @@ function resourceMeta(decision: Decision, id: number): Values {
   }
 }
 
-function cloneMeta(work: Work_, clone: number): Values {
+function cloneMeta(work: SchedulerState, clone: number): Values {
   const { unique, notify, promotable } = resourceAt(work, clone)
   const [all, each] = [String(promotedMax(work, clone)), String(promotedNodeMax(work, clone))]
   return {
@@ -85,7 +92,7 @@ function cloneMeta(work: Work_, clone: number): Values {
   }
 }
 
-function taskMeta(work: Work_, action: Action, id: number): Values {
+function taskMeta(work: SchedulerState, action: Action, id: number): Values {
   const { place, connects } = resourceAt(work, id)
   switch (action.task) {
     case 'Monitor':
@@ -109,7 +116,7 @@ function taskMeta(work: Work_, action: Action, id: number): Values {
 }
 
 /** The call id of a monitor that is cancelled because it is no longer wanted, rather than for a change of role. */
-function obsoleteCall(work: Work_, { host, key: { interval } }: Action, id: number): number | undefined {
+function obsoleteCall(work: SchedulerState, { host, key: { interval } }: Action, id: number): number | undefined {
   const wanted =
     !resourceAt(work, id).maintenance && configuredMonitors(work, id).items.some(one => one.interval === interval)
   return wanted || host === null
@@ -118,7 +125,7 @@ function obsoleteCall(work: Work_, { host, key: { interval } }: Action, id: numb
 }
 
 /** The expected exit code of a monitor, unless it is 0. A probe expects the state before the transition, other monitors the one after. */
-function expectedOf(work: Work_, { key, host }: Action, id: number): number | undefined {
+function expectedOf(work: SchedulerState, { key, host }: Action, id: number): number | undefined {
   const { active, place, role, next } = resourceAt(work, id)
   const probes = key.interval === 0
   if (probes ? !active.items.some(one => one === host) : place !== host) return ocf.notRunning
@@ -126,7 +133,7 @@ function expectedOf(work: Work_, { key, host }: Action, id: number): number | un
 }
 
 /** On a guest node, the meta-attributes that name the physical host. */
-function guestMeta(work: Work_, action: Action, id: number): Values {
+function guestMeta(work: SchedulerState, action: Action, id: number): Values {
   const launcher = launcherOf(work, action.host)
   if (launcher === null) return {}
   const [before, after] = [activeNodeOf(work, launcher), resourceAt(work, launcher).place]

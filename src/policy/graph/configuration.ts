@@ -1,5 +1,5 @@
 import { type Action, promoted } from '../../../gen/policy/state.ts'
-import { type About, emptyContext } from '../../../gen/policy/values.ts'
+import { emptyContext, type RuleContext } from '../../../gen/policy/values.ts'
 import { readBoolean, readMs, readRole } from '../../formats/cib/data-types.ts'
 import { readInstant } from '../../formats/cib/dates.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
@@ -17,7 +17,7 @@ type Call = Pick<Action, 'resource' | 'host'> & { readonly key: { readonly inter
 
 const defaultTimeout = 20_000
 
-function valuesIn({ input }: Cluster, element: Element | undefined, sets: string, about: About): Values {
+function valuesIn({ input }: Cluster, element: Element | undefined, sets: string, about: RuleContext): Values {
   return Object.fromEntries(textsOf(input.document, element, sets, about))
 }
 
@@ -30,7 +30,8 @@ export function elementOf({ work, input }: Cluster, resource: number): Element |
 export function parametersOf(cluster: Cluster, { resource, host, key }: Call, operation: string): Values {
   const { work } = cluster
   if (resource === null || resourceAt(work, resource).sort !== 'Primitive') return {}
-  const about = host === null ? emptyContext : ({ ...emptyContext, attributes: hostAt(work, host).attributes } as About)
+  const about =
+    host === null ? emptyContext : ({ ...emptyContext, attributes: hostAt(work, host).attributes } as RuleContext)
   const holders = [
     definitionOf(operationsOf(cluster, resource), operation, key.interval),
     ...lineage(work, resource).map(id => elementOf(cluster, id)),
@@ -56,7 +57,7 @@ export function settingsOf(
 ): Values {
   if (resource === null) return {}
   const { class: standard = '', provider = '', type = '' } = elementOf(cluster, resource)?.attributes ?? {}
-  const about = { ...emptyContext, class: standard, provider, type, operation, interval } as About
+  const about = { ...emptyContext, class: standard, provider, type, operation, interval } as RuleContext
   const operations = operationsOf(cluster, resource)
   const definition = definitionOf(operations, operation, interval)
   const defaults = within(cluster.input.document.configuration, 'op_defaults')

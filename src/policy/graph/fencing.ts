@@ -1,4 +1,4 @@
-import type { Action, Work_ } from '../../../gen/policy/state.ts'
+import type { Action, SchedulerState } from '../../../gen/policy/state.ts'
 import { digestOf } from '../../formats/cib/digest.ts'
 import type { Decision } from '../decide.ts'
 import { allPrimitives, hostAt, resourceAt } from '../lookup.ts'
@@ -7,7 +7,7 @@ import { parametersIn } from '../parameters.ts'
 import type { Values } from './configuration.ts'
 
 /** `reboot`, `off`, or `on` for unfencing. */
-export function fenceAction(work: Work_, { key }: Action): string {
+export function fenceAction(work: SchedulerState, { key }: Action): string {
   return key.moment || work.options.fenceAction
 }
 

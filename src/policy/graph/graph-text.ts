@@ -1,5 +1,6 @@
-import { type Action, activeNodeOf, type Resource, type Task, type Work_ } from '../../../gen/policy/state.ts'
+import { type Action, activeNodeOf, type Resource, type SchedulerState, type Task } from '../../../gen/policy/state.ts'
 import { boolValue, emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import type { Decision } from '../decide.ts'
@@ -35,15 +36,15 @@ export function graphText(decision: Decision): string {
   return printXml(tag('transition_graph', optionsOf(work), all))
 }
 
-export function priorityOf(work: Work_, { priority, resource }: Action): number {
+export function priorityOf(work: SchedulerState, { priority, resource }: Action): number {
   return Math.max(0, priority, resource === null ? 0 : resourceAt(work, resource).priority)
 }
 
-export function startFailureIsFatal(work: Work_): boolean {
+export function startFailureIsFatal(work: SchedulerState): boolean {
   return boolValue(merged(work.cib.settings, emptyContext), 'start-failure-is-fatal', true)
 }
 
-function optionsOf(work: Work_): Tag['attributes'] {
+function optionsOf(work: SchedulerState): Tag['attributes'] {
   const settings = merged(work.cib.settings, emptyContext)
   const migrations = settings.get('migration-limit')?.number ?? 0
   return {
@@ -67,7 +68,7 @@ export type Primitive = {
 }
 
 /** Anonymous clone instances use their shared name, unless an old history numbers them. */
-export function primitiveOf(work: Work_, resource: Resource): Primitive {
+export function primitiveOf(work: SchedulerState, resource: Resource): Primitive {
   const { name, unique, removed, renamed, alias } = resource
   const entry = work.cib.resources.at(resource.entry)
   const agent = { class: entry?.class, provider: entry?.provider || undefined, type: entry?.type }
@@ -77,7 +78,11 @@ export function primitiveOf(work: Work_, resource: Resource): Primitive {
   return { id: name, 'long-id': numbered ?? longName(resource), ...agent }
 }
 
-function headOf(work: Work_, action: Action, { element, id, operation, key, longKey, node }: GraphAction): Tag {
+function headOf(
+  work: SchedulerState,
+  action: Action,
+  { element, id, operation, key, longKey, node }: GraphAction,
+): Tag {
   return tag(element, {
     mode: action.task === 'ClearHistory' ? 'cib' : undefined,
     id,
@@ -89,7 +94,7 @@ function headOf(work: Work_, action: Action, { element, id, operation, key, long
 }
 
 /** For a stop that creates a shutdown lock, the time at which the node's shutdown was requested. */
-function lockTime(work: Work_, { resource, host, task }: Action): number | undefined {
+function lockTime(work: SchedulerState, { resource, host, task }: Action): number | undefined {
   if (task !== 'Stop' || resource === null || host === null || resourceAt(work, resource).lock !== host)
     return undefined
   return hostAt(work, host).attributes.get('shutdown')?.number ?? work.cib.now
@@ -98,7 +103,7 @@ function lockTime(work: Work_, { resource, host, task }: Action): number | undef
 const beforeMove: readonly Task[] = ['Cancel', 'Stop', 'Demote', 'MigrateTo', 'MigrateFrom']
 
 /** The router node: the cluster node that holds the connection to a remote node while an action runs there. */
-function routerOf(work: Work_, action: Action): number | null {
+function routerOf(work: SchedulerState, action: Action): number | null {
   const connection = action.host === null || action.task === 'Fence' ? null : hostAt(work, action.host).connection
   if (connection === null) return null
   const { place, migration } = resourceAt(work, connection)
@@ -124,9 +129,9 @@ function attributesTag({ parameters, meta }: Attributes): Tag {
 
 /** The nodes that the action takes down or whose maintenance state it changes, so that the controller expects the change. */
 function nodeLists({ work, input }: Decision, action: Action): readonly Tag[] {
-  if (action.task === 'Maintained') {
+  if (action.task === tags.MaintenanceUpdate) {
     const changed = work.hosts.items.flatMap(({ reach, maintenance, maintained }, at) =>
-      reach === 'Member' || maintenance === maintained
+      reach === tags.ClusterMember || maintenance === maintained
         ? []
         : [tag('node', { id: input.nodes[at]?.id, node_in_maintenance: Number(maintenance) })],
     )
@@ -136,7 +141,7 @@ function nodeLists({ work, input }: Decision, action: Action): readonly Tag[] {
   return downed.length === 0 ? [] : [tag('downed', {}, downed)]
 }
 
-function downedBy(work: Work_, action: Action): readonly number[] {
+function downedBy(work: SchedulerState, action: Action): readonly number[] {
   const { task, host, resource, pseudo } = action
   if (host === null) return []
   if (task === 'Shutdown') return [host]
@@ -146,7 +151,7 @@ function downedBy(work: Work_, action: Action): readonly number[] {
   return connects === null || actionsFor(work, resource).some(one => one.task === 'MigrateFrom') ? [] : [connects]
 }
 
-function guestsOn(work: Work_, host: number): readonly number[] {
+function guestsOn(work: SchedulerState, host: number): readonly number[] {
   return work.hosts.items.flatMap(({ connection }, guest) =>
     connection !== null && launcherOf(work, guest) !== null && resourceAt(work, connection).active.items.includes(host)
       ? [guest]

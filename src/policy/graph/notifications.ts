@@ -2,10 +2,10 @@ import {
   type Action,
   activeNodeOf,
   promoted,
+  type SchedulerState,
   stopped,
   type Task,
   unpromoted,
-  type Work_,
 } from '../../../gen/policy/state.ts'
 import { actionsFor, hostAt, hostName, launcherOf, primitivesOf, resourceAt } from '../lookup.ts'
 import { longName } from '../names.ts'
@@ -15,7 +15,7 @@ import type { Values } from './configuration.ts'
 type Entry = readonly [resource: number, host: number | null | undefined]
 
 /** The `notify_*` lists of a clone: which instances are in each role, and which will start, stop, be promoted or be demoted. */
-export function notifyDataOf(work: Work_, clone: number): Values {
+export function notifyDataOf(work: SchedulerState, clone: number): Values {
   const instances = primitivesOf(work, clone)
   const inRole = (test: (role: number) => boolean) =>
     instances.filter(id => test(resourceAt(work, id).role)).map((id): Entry => [id, resourceAt(work, id).active.at(0)])
@@ -58,16 +58,16 @@ export function notifyDataOf(work: Work_, clone: number): Values {
   }
 }
 
-function happens(work: Work_, { optional, runnable, host, task }: Action): boolean {
+function happens(work: SchedulerState, { optional, runnable, host, task }: Action): boolean {
   return !optional && host !== null && (runnable || (task === 'Stop' && hostAt(work, host).unclean))
 }
 
-function machineOf(work: Work_, host: number): number {
+function machineOf(work: SchedulerState, host: number): number {
   const launcher = launcherOf(work, host)
   return (launcher === null ? null : activeNodeOf(work, launcher)) ?? host
 }
 
-function listed(work: Work_, name: string, entries: readonly Entry[]): Values {
+function listed(work: SchedulerState, name: string, entries: readonly Entry[]): Values {
   const sorted = entries
     .map(([id, host]) => ({ resource: longName(resourceAt(work, id)), node: hostName(work, host) }))
     .sort((a, b) => (a.resource < b.resource ? -1 : 1))

@@ -1,4 +1,4 @@
-import type { Work_ } from '../../../gen/policy/state.ts'
+import type { SchedulerState } from '../../../gen/policy/state.ts'
 import { escapeAttribute as escaped } from '../../formats/cib/escape.ts'
 import { grouped, hostAt } from '../lookup.ts'
 import type { Box } from './layout.ts'
@@ -9,7 +9,7 @@ const size = { letter: 7.3, box: 22, row: 28, gap: 44, margin: 8 }
 const maxEdges = 3000
 
 /** Draws one lane for each node that has actions, with time running from left to right. */
-export function drawingOf(work: Work_, boxes: readonly Box[]): string {
+export function drawingOf(work: SchedulerState, boxes: readonly Box[]): string {
   const lanes = groupsOf(boxes, box => box.host)
   const heights = lanes.map(([, some]) => (maxOf(some.map(box => box.row)) + 1) * size.row + size.margin)
   const widths = groupsOf(boxes, box => box.column).map(

@@ -1,4 +1,4 @@
-import type { Work_ } from '../../../gen/policy/state.ts'
+import type { SchedulerState } from '../../../gen/policy/state.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import type { Decision } from '../decide.ts'
 import { ocf } from '../exit-codes.ts'
@@ -53,7 +53,7 @@ function fence(state: Element, meta: Values, now: number): void {
   else for (const [name, value] of Object.entries(marks)) set(transientPair(state, name), { value })
 }
 
-function lineOf(work: Work_, { action, named: { element, operation, key, node }, subject }: Executed): string {
+function lineOf(work: SchedulerState, { action, named: { element, operation, key, node }, subject }: Executed): string {
   const on = node ? ` on ${node.name}` : ''
   const { interval } = action.key
   if (element === 'pseudo_event') return `Pseudo action:   ${key}${on}`

@@ -1,5 +1,5 @@
 import type { Synapse } from '../../../gen/policy/scheduler.ts'
-import { type Cue, CueShape, executionOrder } from '../../../gen/policy/simulation.ts'
+import { executionOrder, type SimulatedAction, SimulatedActionShape } from '../../../gen/policy/simulation.ts'
 import type { Action } from '../../../gen/policy/state.ts'
 import { List } from '../../core/value.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
@@ -20,7 +20,7 @@ export interface Executed {
   readonly failure: OperationSpec | undefined
 }
 
-const makeCue = makes<Cue>(CueShape)
+const makeCue = makes<SimulatedAction>(SimulatedActionShape)
 
 /** The actions that are executed, in order, if these operations fail and all others succeed. */
 export function executionOf(

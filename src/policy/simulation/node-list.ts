@@ -1,23 +1,24 @@
 import type { Cib } from '../../../gen/policy/cib.ts'
 import { healthScore } from '../../../gen/policy/constraints/health.ts'
-import type { Host, Work_ } from '../../../gen/policy/state.ts'
+import type { SchedulerNode, SchedulerState } from '../../../gen/policy/state.ts'
 import { emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
+import { tags } from '../../../gen/tags.ts'
 import { readingOf } from '../records.ts'
 import { nameList, remarks } from './outline.ts'
 
-const prefixes = { Member: '', Remote: 'Remote', Guest: 'Guest' }
+const prefixes = { [tags.ClusterMember]: '', Remote: 'Remote', Guest: 'Guest' }
 
 /** Nodes in an unusual state get a line each. The others are listed by state, except for offline guests. */
-export function nodeList(work: Work_): readonly string[] {
+export function nodeList(work: SchedulerState): readonly string[] {
   const states = nodeStates(work)
-  const having = (reach: Host['reach'], state: string) =>
+  const having = (reach: SchedulerNode['reach'], state: string) =>
     work.hosts.items.filter((host, at) => host.reach === reach && states[at] === state).map(host => host.name)
   return [
     ...work.hosts.items.flatMap(({ reach, name }, at) =>
       states[at] === 'online' || states[at] === 'OFFLINE' ? [] : [`${prefixes[reach]}Node ${name}: ${states[at]}`],
     ),
-    ...nameList('Online', having('Member', 'online')),
-    ...nameList('OFFLINE', having('Member', 'OFFLINE')),
+    ...nameList('Online', having(tags.ClusterMember, 'online')),
+    ...nameList('OFFLINE', having(tags.ClusterMember, 'OFFLINE')),
     ...nameList('RemoteOnline', having('Remote', 'online')),
     ...nameList('RemoteOFFLINE', having('Remote', 'OFFLINE')),
     ...nameList('GuestOnline', having('Guest', 'online')),
@@ -25,7 +26,7 @@ export function nodeList(work: Work_): readonly string[] {
 }
 
 /** The state of each node in words. */
-export function nodeStates(work: Work_): readonly string[] {
+export function nodeStates(work: SchedulerState): readonly string[] {
   const busy = new Set(work.resources.items.flatMap(one => one.active.items))
   return work.hosts.items.map((host, at) => {
     const health = healthOf(work.cib, at)
@@ -33,7 +34,10 @@ export function nodeStates(work: Work_): readonly string[] {
   })
 }
 
-function stateOf({ unclean, online, pending, standby, maintenance, failStandby }: Host, busy: boolean): string {
+function stateOf(
+  { unclean, online, pending, standby, maintenance, failStandby }: SchedulerNode,
+  busy: boolean,
+): string {
   if (unclean) return `UNCLEAN (${online ? 'online' : pending ? 'pending' : 'offline'})`
   if (pending) return 'pending'
   if (!online) return `OFFLINE${remarks(standby ? 'standby' : maintenance && 'maintenance')}`

@@ -1,4 +1,4 @@
-import type { Work_ } from '../../../gen/policy/state.ts'
+import type { SchedulerState } from '../../../gen/policy/state.ts'
 import { allPrimitives, resourceAt } from '../lookup.ts'
 import { longName } from '../names.ts'
 import { unknownName, WrongRequest } from '../wrong-request.ts'
@@ -19,7 +19,7 @@ export function readOperationSpec(text: string): OperationSpec {
 }
 
 /** Finds a primitive by name. Anonymous clone instances may be named without their number. */
-export function primitiveNamed(work: Work_, name: string): number {
+export function primitiveNamed(work: SchedulerState, name: string): number {
   const names = new Map(
     allPrimitives(work).flatMap(id => {
       const resource = resourceAt(work, id)

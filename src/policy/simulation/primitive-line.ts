@@ -1,7 +1,15 @@
-import type { Outcome } from '../../../gen/policy/cib.ts'
+import type { OpHistoryEntry } from '../../../gen/policy/cib.ts'
 import { statusPending } from '../../../gen/policy/ocf.ts'
-import { promoted, type Resource, started, stopped, topOf, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
-import { expiryOf, isMaskedProbeFailure, type Reading_ } from '../../../gen/policy/unpack/operations.ts'
+import {
+  promoted,
+  type Resource,
+  type SchedulerState,
+  started,
+  stopped,
+  topOf,
+  unpromoted,
+} from '../../../gen/policy/state.ts'
+import { expiryOf, type HistoryReplay, isMaskedProbeFailure } from '../../../gen/policy/unpack/operations.ts'
 import { exitText } from '../exit-codes.ts'
 import { elementOf } from '../graph/configuration.ts'
 import { grouped, hostAt, hostName, resourceAt, roleName } from '../lookup.ts'
@@ -10,7 +18,7 @@ import { remarks } from './outline.ts'
 
 interface Recorded {
   readonly host: number
-  readonly outcome: Outcome
+  readonly outcome: OpHistoryEntry
 }
 
 /** A status, prepared for display. */
@@ -20,7 +28,7 @@ export interface Display extends Status {
 }
 
 /** The recorded operations that are pending or had an unexpected result, by resource. */
-export function unusualOutcomes({ cib }: Work_): Display['unusual'] {
+export function unusualOutcomes({ cib }: SchedulerState): Display['unusual'] {
   return grouped(
     cib.nodes.items.flatMap(({ peer }, host) =>
       (peer?.histories.items ?? []).flatMap(({ name, outcomes }) =>
@@ -69,7 +77,7 @@ export function primitiveLine(display: Display, id: number, name: string, on: nu
   return `${line}${remarks(elementOf(display, id)?.attributes.description)} [ ${resource.active.items.map(one => hostName(work, one)).join(' ')} ]`
 }
 
-export function isLost(work: Work_, host: number): boolean {
+export function isLost(work: SchedulerState, host: number): boolean {
   return hostAt(work, host).unclean && !hostAt(work, host).online
 }
 
@@ -77,7 +85,7 @@ export function management({ maintenance, managed }: Resource): string | false {
   return maintenance ? 'maintenance' : !managed && 'unmanaged'
 }
 
-function stateOf(work: Work_, id: number, task: string | undefined): string {
+function stateOf(work: SchedulerState, id: number, task: string | undefined): string {
   const { role, failed } = resourceAt(work, id)
   if (failed) return role === promoted ? 'FAILED Promoted' : 'FAILED'
   return (
@@ -95,7 +103,7 @@ export function pendingTask(display: Display, { name, pendingAt }: Resource): st
 /** Why a probe could not run, on this node or on any. */
 export function failedProbe({ work, unusual }: Display, id: number, on: number | null): string | undefined {
   const probe = unusual.get(resourceAt(work, id).name)?.find(({ host, outcome }) => {
-    const reading = { work, r: id, h: host } as Reading_
+    const reading = { work, r: id, h: host } as HistoryReplay
     return (on ?? host) === host && isMaskedProbeFailure(reading, outcome) && !expiryOf(reading, outcome).over
   })
   return probe && exitText(probe.outcome.code)

@@ -3,10 +3,10 @@ import {
   activeNodeOf as current,
   promoted,
   roleOf,
+  type SchedulerState,
   stopped,
   unknown_,
   unpromoted,
-  type Work_,
 } from '../../../gen/policy/state.ts'
 import { cloneMax } from '../../../gen/policy/unpack/resources.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
@@ -41,7 +41,7 @@ export function resourceList(status: Status, { pending }: { readonly pending: bo
   return shown.length === 0 ? ['No resources'] : shown.map(id => itemOf(display, id))
 }
 
-function runs(work: Work_, id: number): boolean {
+function runs(work: SchedulerState, id: number): boolean {
   return primitivesOf(work, id).some(one => active(work, resourceAt(work, one)))
 }
 

@@ -1,5 +1,5 @@
 import { plus } from '../../../gen/policy/scores.ts'
-import type { Work_ } from '../../../gen/policy/state.ts'
+import type { SchedulerState } from '../../../gen/policy/state.ts'
 import { readNumber, readScore } from '../../formats/cib/data-types.ts'
 import { digestOf } from '../../formats/cib/digest.ts'
 import type { Element } from '../../formats/cib/xml.ts'
@@ -94,7 +94,7 @@ function slotsFor({ operation, interval, code }: Result, expected: number): read
 
 /** Updates the node's fail count and last-failure attributes, and returns a line for each. */
 export function countFailure(
-  work: Work_,
+  work: SchedulerState,
   state: Element,
   { resource, operation, interval, code }: Result,
 ): readonly string[] {

@@ -4,10 +4,10 @@ import {
   activeNodeOf,
   promoted,
   type Resource,
+  type SchedulerState,
   started,
   stopped,
   type Task,
-  type Work_,
 } from '../../../gen/policy/state.ts'
 import { causeText } from '../causes.ts'
 import type { Decision } from '../decide.ts'
@@ -135,7 +135,7 @@ function intoOtherRole({ resource, role, from, to, find }: Course, start?: Actio
   return role === stopped && resource.next > stopped ? [{ what: 'Start', action: start }] : []
 }
 
-function whereOf(work: Work_, { resource: { next }, role, from, to }: Course): string {
+function whereOf(work: SchedulerState, { resource: { next }, role, from, to }: Course): string {
   const [here, there] = [hostName(work, from), hostName(work, to)]
   const [before, after] = [roleName(role), roleName(next)]
   const staged = role > started || next === promoted

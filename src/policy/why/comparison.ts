@@ -1,7 +1,8 @@
 import { reasonsOf } from '../../../gen/policy/assign/node-scores.ts'
 import { thisWithColocations } from '../../../gen/policy/constraints/colocations.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
-import type { Work_ } from '../../../gen/policy/state.ts'
+import type { SchedulerState } from '../../../gen/policy/state.ts'
+import { tags } from '../../../gen/tags.ts'
 import { grouped, hostAt, lineage, memoised, primitivesOf, resourceAt } from '../lookup.ts'
 
 import { scoreText } from '../scores.ts'
@@ -24,7 +25,7 @@ interface NodeScore {
 export const ranks = { taken: -2 * infinity, unavailable: -3 * infinity }
 
 /** The deciding reason against each node that was not chosen, the runner-up first. */
-export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
+export function rejectionsOf(work: SchedulerState, id: number): readonly Rejection[] {
   const { place, scores, device, connects } = resourceAt(work, id)
   const sharesOf = memoised((owner: number) =>
     grouped(reasonsOf(work, owner).items.map(one => [one.host, one] as const)),
@@ -36,7 +37,7 @@ export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
   const reject = (one: NodeScore): Omit<Rejection, 'host'> => {
     const down = unavailability(hostAt(work, one.host))
     if (down !== undefined) return { text: down, rank: ranks.unavailable }
-    if (hostAt(work, one.host).reach !== 'Member' && (device || connects !== null))
+    if (hostAt(work, one.host).reach !== tags.ClusterMember && (device || connects !== null))
       return { text: 'it runs on cluster nodes only', rank: ranks.unavailable }
     if (one.score === null)
       return { text: 'no location constraint allows it there, and symmetric-cluster is false', rank: -infinity - 1 }
@@ -56,7 +57,7 @@ export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
 }
 
 /** The nodes of the other instances of its clone, or the other containers of its bundle. */
-function siblingsOf(work: Work_, id: number): ReadonlySet<number | null> {
+function siblingsOf(work: SchedulerState, id: number): ReadonlySet<number | null> {
   const { bundle, name } = resourceAt(work, id)
   const containers = bundle === null ? [] : resourceAt(work, bundle).replicas.items.map(one => one.container)
   const clone = lineage(work, id).find(one => resourceAt(work, one).sort === 'Clone')
@@ -66,7 +67,7 @@ function siblingsOf(work: Work_, id: number): ReadonlySet<number | null> {
   return new Set(all.map(one => resourceAt(work, one).place))
 }
 
-function excluded(work: Work_, id: number, { score, shares }: NodeScore): Reason {
+function excluded(work: SchedulerState, id: number, { score, shares }: NodeScore): Reason {
   const [worst] = shares.filter(one => one.score < 0).sort((a, b) => a.score - b.score)
   if (!worst || (score ?? 0) >= 0) return { text: unrecorded(work, id, score ?? 0) }
   const reason = contributionReason(work, id, worst)
@@ -74,7 +75,7 @@ function excluded(work: Work_, id: number, { score, shares }: NodeScore): Reason
 }
 
 /** Explains a rejection for which the scheduler recorded no reason. */
-function unrecorded(work: Work_, id: number, score: number): string {
+function unrecorded(work: SchedulerState, id: number, score: number): string {
   if (score < 0) return `its score is ${scoreText(score)}`
   const mandatory = thisWithColocations(work, id)
     .items.flatMap(at => work.colocations.at(at) ?? [])
@@ -84,7 +85,7 @@ function unrecorded(work: Work_, id: number, score: number): string {
 }
 
 /** Names the contribution that accounts for most of the difference between two nodes' scores. */
-function outscored(work: Work_, id: number, winner: NodeScore, loser: NodeScore): Reason {
+function outscored(work: SchedulerState, id: number, winner: NodeScore, loser: NodeScore): Reason {
   const [high, low] = [winner.score ?? 0, loser.score ?? 0]
   const { name } = hostAt(work, winner.host)
   if (high <= low) return { text: tieText(work, id, winner.host, high, low) }
@@ -101,7 +102,7 @@ function outscored(work: Work_, id: number, winner: NodeScore, loser: NodeScore)
   return { text: resourceAt(work, id).promotable ? `${result} through its promotion score` : result }
 }
 
-function tieText(work: Work_, id: number, host: number, high: number, low: number): string {
+function tieText(work: SchedulerState, id: number, host: number, high: number, low: number): string {
   const { name } = hostAt(work, host)
   if (high < low) return `it is held on ${name} although it scores ${scoreText(high)} there against ${scoreText(low)}`
   const tie = `the scores are equal (${scoreText(high)}), and`

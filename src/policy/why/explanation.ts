@@ -1,4 +1,4 @@
-import { activeNodeOf, promoted, stopped, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import { activeNodeOf, promoted, type SchedulerState, stopped, unpromoted } from '../../../gen/policy/state.ts'
 import { lacksFenceDevice } from '../../../gen/policy/unpack/options.ts'
 import { causeText } from '../causes.ts'
 import type { Decision } from '../decide.ts'
@@ -68,7 +68,7 @@ export function explanationText({ explanation, rejected, steps, scores, reasons 
 }
 
 /** The reason that decides the placement regardless of scores, if there is one. */
-function overriding(work: Work_, id: number): Reason | undefined {
+function overriding(work: SchedulerState, id: number): Reason | undefined {
   const { managed, target, removed, place, bundle, number, active, meta } = resourceAt(work, id)
   if (!managed) return { text: `${unmanagedText(work, id)}, so the cluster leaves it unchanged` }
   if (place === null && target === stopped) return { text: 'its target-role is Stopped' }
@@ -86,7 +86,7 @@ function overriding(work: Work_, id: number): Reason | undefined {
   return undefined
 }
 
-function unmanagedText(work: Work_, id: number): string {
+function unmanagedText(work: SchedulerState, id: number): string {
   const { blocked, failed, maintenance, active } = resourceAt(work, id)
   if (lacksFenceDevice(work.options)) return 'fencing is enabled and there is no fence device'
   if (maintenance) return work.options.maintenance ? 'maintenance-mode is set' : 'it or its node is in maintenance'
@@ -96,7 +96,7 @@ function unmanagedText(work: Work_, id: number): string {
 }
 
 /** For an assigned resource, the reasons against its current node and the runner-up. Otherwise, the reasons against each node. */
-function deciding(work: Work_, id: number, rejections: readonly Rejection[]): Reason {
+function deciding(work: SchedulerState, id: number, rejections: readonly Rejection[]): Reason {
   const [rival] = rejections
   const { place, number } = resourceAt(work, id)
   const left = rejections.find(one => one.host === activeNodeOf(work, id))
@@ -112,7 +112,7 @@ function deciding(work: Work_, id: number, rejections: readonly Rejection[]): Re
   }
 }
 
-function joined(work: Work_, rejections: readonly Rejection[]): Reason {
+function joined(work: SchedulerState, rejections: readonly Rejection[]): Reason {
   const texts = [...grouped(rejections.map(one => [one.text, one] as const))].map(([text, alike]) =>
     alike.some(one => one.rank >= 0 || one.leader !== undefined)
       ? text
@@ -141,7 +141,7 @@ function sentenceOf(decision: Decision, id: number, { text, leader }: Reason): R
 }
 
 /** Describes the current location, unless the resource is already healthy where it is assigned. */
-function currentLocationText(work: Work_, id: number): string | undefined {
+function currentLocationText(work: SchedulerState, id: number): string | undefined {
   const { active, place, failed } = resourceAt(work, id)
   const hosts = [...active].map(host => hostAt(work, host))
   if (hosts.length === 0) return place === null ? undefined : 'stopped'
@@ -150,12 +150,12 @@ function currentLocationText(work: Work_, id: number): string | undefined {
   return `${failed ? 'failed ' : ''}on ${names}`
 }
 
-function blockedText(work: Work_): string {
+function blockedText(work: SchedulerState): string {
   const unclean = work.hosts.items.filter(one => one.unclean).map(one => one.name)
   return `by an unrunnable action${unclean.length === 0 ? '' : ` (not fenced yet: ${listText(unclean)})`}`
 }
 
-function promotionText(work: Work_, id: number): string {
+function promotionText(work: SchedulerState, id: number): string {
   const family = lineage(work, id)
   const chosen = work.chosen.items.findLast(one => family.includes(one.resource))
   if (!chosen) return ''

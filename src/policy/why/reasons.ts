@@ -1,6 +1,12 @@
 import { thisWithColocations, withThisColocations } from '../../../gen/policy/constraints/colocations.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
-import { type Host, type Pull, stopped, unknown_, type Work_ } from '../../../gen/policy/state.ts'
+import {
+  type ResolvedColocation,
+  type SchedulerNode,
+  type SchedulerState,
+  stopped,
+  unknown_,
+} from '../../../gen/policy/state.ts'
 import { failCountOn, historyOn } from '../../../gen/policy/unpack/failures.ts'
 import { exitText } from '../exit-codes.ts'
 import { hostAt, lineage, primitivesOf, resourceAt, roleName } from '../lookup.ts'
@@ -27,7 +33,7 @@ export function listText(names: readonly string[]): string {
 }
 
 /** Why nothing can run on a node. */
-export function unavailability(host: Host): string | undefined {
+export function unavailability(host: SchedulerNode): string | undefined {
   if (host.unclean) return host.online ? 'the node has to be fenced' : 'the node is lost'
   if (host.pending) return 'the node is still joining'
   if (!host.online) return 'the node is offline'
@@ -37,7 +43,7 @@ export function unavailability(host: Host): string | undefined {
 }
 
 /** Describes a contribution. Its `because` is the id of a constraint or ticket, or else a phrase of the scheduler. */
-export function contributionReason(work: Work_, id: number, contribution: Contribution): Reason {
+export function contributionReason(work: SchedulerState, id: number, contribution: Contribution): Reason {
   const { because, host, score } = contribution
   const node = hostAt(work, host).name
   const withAncestors = lineage(work, id)
@@ -77,7 +83,10 @@ function locationText({ because, score }: Contribution, node: string): string {
 }
 
 /** Describes a colocation (a `Pull`) from the side of its dependent, and says where the primary is placed. */
-function colocationReason(work: Work_, { name, dependent, primary, primaryRole, score }: Pull): Reason {
+function colocationReason(
+  work: SchedulerState,
+  { name, dependent, primary, primaryRole, score }: ResolvedColocation,
+): Reason {
   const other = resourceAt(work, primary)
   const parts = primitivesOf(work, primary)
   // A group counts as placed where its last member is, since that member needs all the others.
@@ -103,7 +112,7 @@ function colocationReason(work: Work_, { name, dependent, primary, primaryRole, 
 }
 
 /** The last failure on a node and the fail count, in brackets. The result is empty if there is neither. */
-export function failureText(work: Work_, id: number, host: number): string {
+export function failureText(work: SchedulerState, id: number, host: number): string {
   const last = historyOn(work, id, host).items.findLast(one => one.latest)
   const { count } = failCountOn(work, id, host)
   const ending =

@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import type { TracesStatus } from '../../trace/rechecks.ts'
@@ -88,7 +89,15 @@ export function createEventLogger(
     // These go to the quorum device, or answer a request.
     ...['NodeListChanged', 'QuorumReported', 'Answered', 'Info', 'NoInfo'],
     // Operations are logged when they end.
-    ...['Run', 'Shoot', 'Survey', 'Deferred', 'PeersAre', 'Answer', 'Released'],
+    ...[
+      tags.RunAgent,
+      tags.CallFenceAgent,
+      tags.QueryTopology,
+      'Deferred',
+      tags.PeersChanged,
+      tags.RequestAnswered,
+      tags.ReadyToExit,
+    ],
     // The resource service logs these in full, or they are for monitors.
     ...['Revised', 'Acknowledged', 'Superseded', 'InForce', 'Discarded', 'FencingFailed', 'FencedAlive'],
     ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped', 'ConsentAsked', 'FencingPostponed', 'SwitchOnTimedOut'],
@@ -106,7 +115,7 @@ export function createEventLogger(
     // These are for clients of process groups.
     ...['CpgAnswer', 'CpgDeliver', 'CpgConfchg', 'CpgTotemConfchg'],
     // And these for the process of a group with views.
-    ...['ViewAnswer', 'ViewDeliver', 'ViewEvent', 'ViewDropped', 'ViewLeft', 'Judged'],
+    ...['ViewAnswer', 'ViewDeliver', 'ViewEvent', 'ViewDropped', 'ViewLeft', tags.ExchangeDecided],
   ])
 
   const formatters: Readonly<Record<string, (fields: unknown) => string | undefined>> = {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import { initialState, nodeStep } from '../../core/stack.ts'
 import { rec, setOf, type Value } from '../../core/value.ts'
@@ -25,7 +26,7 @@ function service(underWay = 10_000, group: string | null = 'g') {
     state = step.state
     const emitted = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal as Any] : []))
     sent.push(...emitted.filter(one => one.kind === 'Multicast').map(one => one.payload))
-    return emitted.filter(one => one.kind !== 'Multicast' && one.kind !== 'Judged')
+    return emitted.filter(one => one.kind !== 'Multicast' && one.kind !== tags.ExchangeDecided)
   }
   const take = (signal: Named) => run({ kind: 'signal', signal })
   const sendSignal = (payload: Value, from: number) => take(rec({ kind: 'Deliver', payload, from }))

@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
@@ -55,7 +56,7 @@ export function createViews({ node, state, sendSignal, sendLine }: ViewPorts): V
 
   /** Names the partition with this node as the one that continues. `ViewFilter` decides whether that is allowed. */
   function nameWinner(winner: NodeId, group: string): Json {
-    const outcome = submit(rec({ kind: 'Name', winner, group }))
+    const outcome = submit(rec({ kind: tags.NameWinner, winner, group }))
     if (!outcome) return noViews
     return outcome.refusal === undefined ? { result: 'Ok' } : { error: outcome.refusal }
   }

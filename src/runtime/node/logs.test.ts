@@ -4,6 +4,7 @@ import { emptyHistory, type Job, withAgentResult } from '../../../gen/cluster/ou
 import { asOnline } from '../../../gen/cluster/peers.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
 import { schedule } from '../../../gen/policy/scheduler.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import { List, rec, setOf } from '../../core/value.ts'
 import { factIn } from '../../diagnose/facts/match.ts'
@@ -145,9 +146,9 @@ test('muster conform reads the lines on operations, members and fencing as what 
     ...linesOf(
       log => fencing({ ...around, log }, () => setOf([])),
       { kind: 'FencingWanted', request: { name: 'beta', delay: 15_000, barred: setOf([]) } },
-      { kind: 'Announced', from: 1, word: { kind: 'AwaitsReset', node: 2, time: 20_000 } },
-      { kind: 'Obey', from: 1, order: { kind: 'Fence', node: 2, action: 'off' } },
-      { kind: 'Obey', from: 1, order: { kind: 'ConfirmFenced', node: 2 } },
+      { kind: 'Announced', from: 1, word: { kind: tags.ResetWaitRequest, node: 2, time: 20_000 } },
+      { kind: tags.ApplyRequest, from: 1, order: { kind: 'Fence', node: 2, action: 'off' } },
+      { kind: tags.ApplyRequest, from: 1, order: { kind: 'ConfirmFenced', node: 2 } },
       { kind: 'FencingFailed', node: 2, action: 'reboot', fencers: List.of(1), retry: 10_000 },
       { kind: 'FencingOver', node: 2, action: 'reboot', done: true, succeeded: setOf([]) },
       { kind: 'FencingOver', node: 2, action: 'reboot', done: true, succeeded: setOf([selfReset]) },

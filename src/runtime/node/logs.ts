@@ -1,5 +1,5 @@
 import type { Planned } from '../../../gen/cluster/messages.ts'
-import type { Work_ } from '../../../gen/policy/state.ts'
+import type { SchedulerState } from '../../../gen/policy/state.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Log } from '../daemon/daemon.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -44,7 +44,7 @@ export function decisionLog(log: Log): Listener {
 /** The names of a resource and a node, by a key that changes with each failure there. */
 type FailCounts = ReadonlyMap<string, readonly string[]>
 
-function failCountsIn({ cib }: Work_): FailCounts {
+function failCountsIn({ cib }: SchedulerState): FailCounts {
   return new Map(
     cib.nodes.items.flatMap(node =>
       node.failures.items.map(

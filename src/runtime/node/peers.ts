@@ -1,4 +1,5 @@
-import type { Listing, PeersAre } from '../../../gen/cluster/nodelist.ts'
+import type { Listing, PeersChanged } from '../../../gen/cluster/nodelist.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { rec, type SortedSet, same, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -57,7 +58,7 @@ export function createPeers(first: Omit<Nodes, 'listing'>, transport: Transport,
   }
 
   return {
-    handlerFor: kind => (kind === 'PeersAre' ? signal => change((signal as PeersAre).peers) : undefined),
+    handlerFor: kind => (kind === tags.PeersChanged ? signal => change((signal as PeersChanged).peers) : undefined),
     relist,
     addresses: () => addresses,
     names: () => names,

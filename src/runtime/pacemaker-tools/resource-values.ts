@@ -1,4 +1,4 @@
-import { type About, emptyContext } from '../../../gen/policy/values.ts'
+import { emptyContext, type RuleContext } from '../../../gen/policy/values.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
 import { asWrittenBy } from '../../policy/edits/running-state.ts'
@@ -57,7 +57,7 @@ function inheritedValues(
   kind: ValueSet,
 ): ReadonlyMap<string, string> {
   const { class: standard, provider, type } = (lineage[0] as Configured).entry
-  const about = { ...emptyContext, class: standard, provider, type } as About
+  const about = { ...emptyContext, class: standard, provider, type } as RuleContext
   const holders = [...lineage.map(one => one.element), within(document.configuration, 'rsc_defaults')]
   return new Map(holders.toReversed().flatMap(holder => [...textsOf(document, holder, kind, about)]))
 }

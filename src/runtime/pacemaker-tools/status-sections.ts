@@ -1,6 +1,7 @@
 import { active } from '../../../gen/policy/actions/actions.ts'
 import { type Resource, started, stopped, topOf, unpromoted } from '../../../gen/policy/state.ts'
 import { durationValue, emptyContext, merged } from '../../../gen/policy/values.ts'
+import { tags } from '../../../gen/tags.ts'
 import { type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
 import { allPrimitives, grouped, hostAt, primitivesOf, resourceAt, roleName } from '../../policy/lookup.ts'
@@ -68,7 +69,13 @@ function failureOf({
   })
 }
 
-const policies = { Ignore: 'ignore', Freeze: 'freeze', Halt: 'stop', DemoteAll: 'demote', FenceAll: 'suicide' }
+const policies = {
+  Ignore: 'ignore',
+  Freeze: 'freeze',
+  [tags.StopResources]: 'stop',
+  DemoteAll: 'demote',
+  FenceAll: 'suicide',
+}
 
 function summary(status: Status): Tag {
   const { input, work } = status

@@ -1,5 +1,6 @@
-import type { Announced, RemoteRan } from '../../../gen/cluster/messages.ts'
+import type { Announced, RemoteResult } from '../../../gen/cluster/messages.ts'
 import { failed } from '../../../gen/cluster/outcomes.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { nameIn } from './cluster.ts'
@@ -23,7 +24,7 @@ const counted = ['start', 'migrate_from', 'reload-agent']
 export function actionCounts({ cluster }: ResourceContext): ActionCounts {
   const counts = new Map<string, ActionCount>()
 
-  function note(id: NodeId, { job, ending }: Pick<RemoteRan, 'job' | 'ending'>): void {
+  function note(id: NodeId, { job, ending }: Pick<RemoteResult, 'job' | 'ending'>): void {
     if (!counted.includes(job.task) || failed(job, ending)) return
     const key = `${job.name} ${job.task} ${id}`
     const count = (counts.get(key)?.count ?? 0) + 1
@@ -38,11 +39,11 @@ export function actionCounts({ cluster }: ResourceContext): ActionCounts {
   return {
     handlerFor: kind => {
       if (kind === 'Reconfigured') return forgetRemoved
-      if (kind === 'RemoteRan') return signal => note((signal as RemoteRan).node, signal as RemoteRan)
+      if (kind === tags.RemoteResult) return signal => note((signal as RemoteResult).node, signal as RemoteResult)
       if (kind !== 'Announced') return undefined
       return signal => {
         const { word, from } = signal as Announced
-        if (word.kind === 'Ran') note(from, word)
+        if (word.kind === tags.OperationResult) note(from, word)
       }
     },
     list: () => [...counts.values()],

@@ -9,6 +9,7 @@ import {
 } from '../../../gen/cluster/attributes.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { offlineAttributesProtocol, revealProtocol } from '../../../gen/cluster/versions.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, rec, same, type Value } from '../../core/value.ts'
@@ -147,7 +148,7 @@ export function attributeRequests(
   return {
     handlerFor: kind => {
       // A value may have been masked while the change with its rule was on its way.
-      if (kind === 'Reconfigured' || kind === 'AttributesAre') return () => reveal(cluster(), node.self)
+      if (kind === 'Reconfigured' || kind === tags.AttributesChanged) return () => reveal(cluster(), node.self)
       return kind === 'AttributeUpdated'
         ? signal => waiting.get((signal as AttributeUpdated).id)?.((signal as AttributeUpdated).result)
         : undefined

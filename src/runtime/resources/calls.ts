@@ -1,9 +1,9 @@
 import { activeRecordAfter, hasAgent, recordedParameters, usesRecordedCall } from '../../../gen/cluster/agent-calls.ts'
 import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
 import { comparesFailure, type Job } from '../../../gen/cluster/outcomes.ts'
-import type { Notice } from '../../../gen/cluster/recovery.ts'
+import type { RecoveryHint } from '../../../gen/cluster/recovery.ts'
 import { formerOperations } from '../../../gen/policy/cib.ts'
-import { type Action, allNamed, type Work_ } from '../../../gen/policy/state.ts'
+import { type Action, allNamed, type SchedulerState } from '../../../gen/policy/state.ts'
 import { key, mapOf, rec } from '../../core/value.ts'
 import { type Attributes, attributesIn, featureSet } from '../../policy/graph/attributes.ts'
 import type { Values } from '../../policy/graph/configuration.ts'
@@ -19,7 +19,7 @@ export interface AgentCalls {
   /** Stores the call for a job before the job runs. */
   readonly set: (job: Job, call: Call) => void
   /** `delay` is the `start-delay` in milliseconds, which only the first run has. */
-  readonly callOf: (job: Job, notice: Notice | null) => { readonly operation: Operation; readonly delay: number }
+  readonly callOf: (job: Job, notice: RecoveryHint | null) => { readonly operation: Operation; readonly delay: number }
   readonly ended: (operation: Operation, result: ActionResult) => void
   /** Remembers the call as its resource's last failure. */
   readonly failed: (operation: Operation) => void
@@ -48,7 +48,7 @@ type Texts = ReadonlyMap<string, string>
 export interface Plan {
   readonly cluster: Cluster
   readonly host: number
-  readonly work: Work_
+  readonly work: SchedulerState
   readonly attributesOf: (action: Action, task: string) => Attributes
 }
 
@@ -244,6 +244,6 @@ function defined(values: Values): Texts {
 
 const intents = { Local: 'local', Elsewhere: 'elsewhere', Nowhere: 'none' } as const
 
-function metaOf({ planned, left }: Notice): Values {
+function metaOf({ planned, left }: RecoveryHint): Values {
   return { start_planned: intents[planned], recoveries_left: left?.toString() }
 }

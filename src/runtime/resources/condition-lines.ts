@@ -1,4 +1,4 @@
-import type { Host, Resource, Work_ } from '../../../gen/policy/state.ts'
+import type { Resource, SchedulerNode, SchedulerState } from '../../../gen/policy/state.ts'
 import { boolValue } from '../../../gen/policy/values.ts'
 import { resourceAt } from '../../policy/lookup.ts'
 
@@ -16,11 +16,11 @@ export interface Conditions {
 /** Limits the lines of one transition, since the token waits while they are written. */
 const mostLines = 50
 
-export function conditionsOf(work: Work_, before: Conditions | undefined): Conditions {
+export function conditionsOf(work: SchedulerState, before: Conditions | undefined): Conditions {
   const online = work.hosts.items.filter(host => host.online)
   const names = new Set(online.map(({ name }) => name))
   const entries = work.cib.nodes.items.filter(({ name }) => names.has(name))
-  const redOn = ({ attributes }: Host): string[] =>
+  const redOn = ({ attributes }: SchedulerNode): string[] =>
     [...attributes].flatMap(([name, { text }]) => (name.startsWith('#health') && text === 'red' ? name : []))
   return {
     switches: new Set(switchesOf(work)),
@@ -33,7 +33,7 @@ export function conditionsOf(work: Work_, before: Conditions | undefined): Condi
   }
 }
 
-function switchesOf(work: Work_): string[] {
+function switchesOf(work: SchedulerState): string[] {
   const { options, hosts, resources } = work
   const isMaintained = ({ meta }: Resource): boolean => boolValue(meta, 'maintenance', false)
   const inherits = ({ parent }: Resource): boolean => parent !== null && isMaintained(resourceAt(work, parent))

@@ -6,9 +6,10 @@ import { Controller, type ControllerState } from '../../../gen/cluster/controlle
 import { Executor } from '../../../gen/cluster/executor.ts'
 import { FenceScheduler } from '../../../gen/cluster/fence-scheduler.ts'
 import { Leases } from '../../../gen/cluster/leases.ts'
-import type { Announce, Cluster, Run } from '../../../gen/cluster/messages.ts'
+import type { Announce, Cluster, RunAgent } from '../../../gen/cluster/messages.ts'
 import { emptyHistory } from '../../../gen/cluster/outcomes.ts'
 import { CibStore, Replicator } from '../../../gen/cluster/replication.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine, Named } from '../../core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep, type Stack } from '../../core/stack.ts'
 import { mapOf, rec, setOf, type Value } from '../../core/value.ts'
@@ -64,8 +65,8 @@ function stage(initial: Cluster, kept?: NodeState) {
   }
   /** Completes agent calls successfully until there are no more. */
   function work(): void {
-    const deed = now().steps.values.find(one => one.begun && one.deed.kind === 'Runs')?.deed
-    if (deed?.kind !== 'Runs') return
+    const deed = now().steps.values.find(one => one.begun && one.deed.kind === tags.RunOperation)?.deed
+    if (deed?.kind !== tags.RunOperation) return
     const result = { job: deed.job, ending: rec({ status: 0, code: deed.job.expected, at: 0, reason: '' }) }
     if (deed.host === now().replica.cluster.hosts.get(1)) sendSignal('Ended', result)
     else other('Ran', result)
@@ -100,7 +101,7 @@ test('a node unfences itself before it runs anything, once, and stays online', (
   sendSignal('FencingOver', { node: 1, action: 'on', done: false })
   other('Unfenced', { node: 2, done: true })
   work()
-  expect(all('Run').filter(one => (one as Run).job.name === 'web')).toEqual([])
+  expect(all('Run').filter(one => (one as RunAgent).job.name === 'web')).toEqual([])
   sendSignal('FencingOver', { node: 1, action: 'on', done: true })
   work()
   expect(status()).toMatchObject({ settled: true, nodes: [{ is: 'online' }, { is: 'online' }] })
@@ -122,7 +123,7 @@ test('a new CIB adds a member without fencing it, while actions are pending', ()
 
 test('a node that is not in the CIB may leave at once', () => {
   const { sendSignal, all } = stage(among(members.slice(1)))
-  sendSignal('Ask', { id: 1, order: rec({ kind: 'Retire' }) })
+  sendSignal('Ask', { id: 1, order: rec({ kind: tags.RequestShutdown }) })
   expect(all('Released').length).toBe(1)
 })
 

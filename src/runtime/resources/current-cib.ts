@@ -1,5 +1,6 @@
 import path from 'node:path'
 import type { Announced } from '../../../gen/cluster/messages.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { tryToReport } from '../daemon/reporting.ts'
@@ -74,8 +75,8 @@ export function currentCib(
 
   return {
     handlerFor: kind => {
-      if (kind === 'Announced') return signal => (signal as Announced).word.kind === 'Ticks' && flush()
-      if (kind === 'Released') return flush
+      if (kind === 'Announced') return signal => (signal as Announced).word.kind === tags.ClockTick && flush()
+      if (kind === tags.ReadyToExit) return flush
       return changes.includes(kind) ? changed : undefined
     },
   }

@@ -1,7 +1,7 @@
 import type { Planned } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
-import { stopped, type Task, type Work_ } from '../../../gen/policy/state.ts'
+import { type SchedulerState, stopped, type Task } from '../../../gen/policy/state.ts'
 import { failCountOn, historyOn } from '../../../gen/policy/unpack/failures.ts'
 import { causeText } from '../../policy/causes.ts'
 import { actionAt, actionsFor, hostName, resourceAt } from '../../policy/lookup.ts'
@@ -46,7 +46,7 @@ export function decisionLines({ transition: { work, synapses }, host, deferred }
 }
 
 /** A failure on this node is omitted, because it was logged when the operation ended. */
-function failureLines(work: Work_, id: number, here: number): string[] {
+function failureLines(work: SchedulerState, id: number, here: number): string[] {
   const { name, failed, ignoresFailures, active, threshold } = resourceAt(work, id)
   if (!failed && !ignoresFailures) return []
   return active.items.flatMap(host => {
@@ -69,7 +69,7 @@ function failureLines(work: Work_, id: number, here: number): string[] {
 }
 
 /** Says why the cluster does nothing about a resource. */
-function inactionLine(work: Work_, id: number): string | undefined {
+function inactionLine(work: SchedulerState, id: number): string | undefined {
   const { name, blocked, failed, active } = resourceAt(work, id)
   if (active.size === 0) return undefined
   if (!blocked) return `the failure of ${name} is ignored`
@@ -77,7 +77,7 @@ function inactionLine(work: Work_, id: number): string | undefined {
   return `${name} is blocked on ${active.items.map(host => hostName(work, host)).join(' and ')}${why}`
 }
 
-function changeLine(work: Work_, id: number): string | undefined {
+function changeLine(work: SchedulerState, id: number): string | undefined {
   const what = changeOf(work, id)
   if (what === undefined) return undefined
   const resource = resourceAt(work, id)
@@ -92,7 +92,7 @@ function changeLine(work: Work_, id: number): string | undefined {
 }
 
 /** Says why a resource is stopped rather than moved, unless the reason for its stop holds on the other nodes too. */
-function obstacleLine(work: Work_, id: number): string | undefined {
+function obstacleLine(work: SchedulerState, id: number): string | undefined {
   const resource = resourceAt(work, id)
   const { name, place, active, device, removed, target } = resource
   if (place !== null || active.size === 0 || device || longName(resource) !== name) return undefined
@@ -108,7 +108,7 @@ function obstacleLine(work: Work_, id: number): string | undefined {
   return `no other node can run ${name}: ${reasons.join('; ')}${others.length > maxObstacles ? '; …' : ''}`
 }
 
-function reasonFor(work: Work_, id: number, from: number): string | undefined {
+function reasonFor(work: SchedulerState, id: number, from: number): string | undefined {
   const { place, target, removed, failed, active, device } = resourceAt(work, id)
   const cause = actionsFor(work, id).find(one => changing.includes(one.task) && !one.optional && one.reason)?.reason
   if (cause?.kind === 'NoQuorum') return 'the partition has no quorum'

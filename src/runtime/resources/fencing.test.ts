@@ -1,5 +1,6 @@
 import vm from 'node:vm'
 import { expect, test, vi } from 'vitest'
+import { tags } from '../../../gen/tags.ts'
 import { setOf } from '../../core/value.ts'
 import { failing, replaceCalls } from '../testing/disk.ts'
 import { statuses } from './agents/operation.ts'
@@ -37,7 +38,7 @@ test('no device is tried if the levels cannot be matched in time', async () => {
   )
   replaceCalls(vm, { runInNewContext: failing('ERR_SCRIPT_EXECUTION_TIMEOUT') })
   await signal('Survey')
-  expect(sent).toMatchObject([{ kind: 'Surveyed', topology: { levels: { size: 0 }, devices: { size: 0 } } }])
+  expect(sent).toMatchObject([{ kind: tags.TopologyResult, topology: { levels: { size: 0 }, devices: { size: 0 } } }])
   expect(logged[0]).toContain('the target-pattern "^b" takes too long')
 })
 
@@ -64,7 +65,7 @@ test.each([
   const { executor, signal, sent, logged } = fencer()
   executor.fence.mockResolvedValue({ status: statuses.done, code: 1, reason: 'no route', inconclusive })
   await signal('Shoot', { action })
-  expect(sent).toMatchObject([{ kind: 'Shot', done: false, inconclusive }])
+  expect(sent).toMatchObject([{ kind: tags.FenceAgentResult, done: false, inconclusive }])
   expect(logged.at(-1)).toBe(`power ${text} beta: no route`)
 })
 

@@ -3,18 +3,19 @@ import { type Abilities, agentActionOf, consentLasts, isQuery } from '../../../g
 import { isFabric, levelsOf, maySupport, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { ConsentAsked, FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
 import type {
+  CallFenceAgent,
   CallRevoked,
   FencingOver,
   FencingPostponed,
   FencingWanted,
   LeftSwitchedOff,
+  QueryTopology,
   SelfFencing,
-  Shoot,
-  Survey,
 } from '../../../gen/cluster/fencer.ts'
 import { selfReset } from '../../../gen/cluster/fencer.ts'
-import type { Announced, Obey } from '../../../gen/cluster/messages.ts'
+import type { Announced, ApplyRequest } from '../../../gen/cluster/messages.ts'
 import { mayCallSbd } from '../../../gen/cluster/sbd-fencing.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec, type SortedSet } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'
@@ -47,7 +48,7 @@ export function fencing(
   /** For each target, the time by which the next call of `on` has to start. */
   const consentEnds = new Map<NodeId, number>()
 
-  async function survey({ node }: Survey): Promise<void> {
+  async function survey({ node }: QueryTopology): Promise<void> {
     const target = entryIn(cluster(), node)
     let topology = noDevices
     try {
@@ -61,10 +62,10 @@ export function fencing(
       log('fencing', `no fence device or level is configured for ${nameOf(node)}`, 'error')
     for (const { name } of topology.devices.items.filter(one => isFabric(one) && !maySupport(one, 'on')))
       log('fencing', `${name} cannot unfence, because the metadata of its agent lacks the action on`, 'warning')
-    sendSignal(rec({ kind: 'Surveyed', node, topology }))
+    sendSignal(rec({ kind: tags.TopologyResult, node, topology }))
   }
 
-  async function shoot({ device, node: id, name, action, timeout, undelayed }: Shoot): Promise<void> {
+  async function shoot({ device, node: id, name, action, timeout, undelayed }: CallFenceAgent): Promise<void> {
     const parameters = parametersOf(cluster(), here(), device)
     const type = cluster().cib.resources.items.find(one => one.name === device)?.type ?? ''
     if (isSbdDevice(type) && !mayCallSbd(action, id, sbdNodes())) {
@@ -73,7 +74,7 @@ export function fencing(
         `${device} could not fence ${name}: it ran no sbd with a watchdog when a member last saw it`,
         'warning',
       )
-      return sendSignal(rec({ kind: 'Shot', device, node: id, done: false, inconclusive: false }))
+      return sendSignal(rec({ kind: tags.FenceAgentResult, device, node: id, done: false, inconclusive: false }))
     }
     const query = isQuery(action)
     const target = action === 'on' || ordered.has(id) ? undefined : entryIn(cluster(), id)
@@ -104,7 +105,7 @@ export function fencing(
         ? 'could not unfence'
         : 'could not fence'
     if (!done) log('fencing', `${device} ${failure} ${name}${reason ? `: ${reason}` : ''}`, 'warning')
-    sendSignal(rec({ kind: 'Shot', device, node: id, done, inconclusive }))
+    sendSignal(rec({ kind: tags.FenceAgentResult, device, node: id, done, inconclusive }))
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
@@ -113,12 +114,12 @@ export function fencing(
     },
     ConsentAsked: signal => void consentEnds.set((signal as ConsentAsked).node, system.clock.now() + consentLasts),
     Regular: () => ordered.clear(),
-    Survey: signal => void survey(signal as Survey),
-    Shoot: signal => void shoot(signal as Shoot),
+    [tags.QueryTopology]: signal => void survey(signal as QueryTopology),
+    [tags.CallFenceAgent]: signal => void shoot(signal as CallFenceAgent),
     CallRevoked: signal => calls.get((signal as CallRevoked).node)?.abort(),
     FencingFailed: signal => void ordered.delete((signal as FencingFailed).node),
-    Obey: signal => {
-      const { order } = signal as Obey
+    [tags.ApplyRequest]: signal => {
+      const { order } = signal as ApplyRequest
       if ((order.kind === 'Fence' || order.kind === 'FenceAtOnce') && order.action !== 'on') ordered.add(order.node)
     },
   }
@@ -151,7 +152,7 @@ export function fencing(
     },
     Announced: signal => {
       const { word, from } = signal as Announced
-      if (word.kind === 'AwaitsReset')
+      if (word.kind === tags.ResetWaitRequest)
         log('fencing', `waiting ${word.time / 1000} s for the watchdog of ${nameOf(word.node)} to reset it`, 'warning')
       if (word.kind === 'Fenced' && word.done && cluster().hosts.get(from) !== here())
         log(
@@ -166,8 +167,8 @@ export function fencing(
       const next = retry > 0 ? `. Next attempt in ${retry / 1000} s` : ''
       log('fencing', `${what} failed on ${fencers.items.map(nameOf).join(', ')}${next}`, 'error')
     },
-    Obey: signal => {
-      const { order, from } = signal as Obey
+    [tags.ApplyRequest]: signal => {
+      const { order, from } = signal as ApplyRequest
       if (order.kind === 'ConfirmFenced')
         log('fencing', `the operator on ${nameOf(from)} confirms that ${nameOf(order.node)} is off`)
       if (order.kind !== 'Fence' && order.kind !== 'FenceAtOnce') return

@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os'
 import { setImmediate as rest } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec, type Value } from '../../core/value.ts'
 import { realSystem } from '../daemon/system.ts'
@@ -32,7 +33,7 @@ function stage(output = '') {
     log: () => undefined,
   })
   const run = (what: Job, notice: Value = null) => {
-    handlerFor('Run')?.(rec({ kind: 'Run', job: what, notice }))
+    handlerFor(tags.RunAgent)?.(rec({ kind: tags.RunAgent, job: what, notice }))
     return rest()
   }
   return { asked, inputs, run }

@@ -1,8 +1,9 @@
 import { foundActive, repeatsAsRecorded } from '../../../gen/cluster/agent-calls.ts'
 import { isUrgent } from '../../../gen/cluster/agent-order.ts'
-import type { CompareParameters, Execute, Planned, Run } from '../../../gen/cluster/messages.ts'
+import type { CompareParameters, Execute, Planned, RunAgent } from '../../../gen/cluster/messages.ts'
 import { cancelsMonitors, failed, isAdoptingProbe, type Job } from '../../../gen/cluster/outcomes.ts'
 import { parameterChange } from '../../../gen/cluster/reload.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
 import { tryToReport } from '../daemon/reporting.ts'
@@ -89,13 +90,13 @@ export function jobRunner(
   }
 
   /** An operator has reported that the resource has failed. */
-  async function reportFailure({ job }: Run): Promise<void> {
+  async function reportFailure({ job }: RunAgent): Promise<void> {
     const result = { status: statuses.done, code: codes.generic, reason: 'reported by an operator' }
     tryToReport(log, () => log('resource', resultText(job, result) ?? '', 'warning'))
-    sendSignal(rec({ kind: 'Ended', job, ending: rec({ ...result, at: seconds(system.clock) }) }))
+    sendSignal(rec({ kind: tags.AgentExited, job, ending: rec({ ...result, at: seconds(system.clock) }) }))
   }
 
-  async function run({ job, notice }: Run): Promise<void> {
+  async function run({ job, notice }: RunAgent): Promise<void> {
     const old = unplanned.delete(key(job)) ? inherited?.probeOf(job) : undefined
     if (old && isAdoptingProbe(job)) {
       const { operation } = calls.callOf(job, notice)
@@ -112,7 +113,7 @@ export function jobRunner(
       job.task === 'expect' ? recordedOnly : throttle.run({ ...operation, ...action }, delay),
       notice?.planned === 'Local' && canSettle(job) && metadataOf(operation).then(one => one.settles),
     ])
-    if (settling) sendSignal(rec({ kind: 'Settles', job }))
+    if (settling) sendSignal(rec({ kind: tags.SettlingRequested, job }))
     report(job, operation, ended)
   }
 
@@ -131,7 +132,7 @@ export function jobRunner(
     const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
     if (failed(job, ending) && status !== statuses.cancelled) calls.failed(operation)
     const reason = failed(job, ending) ? (ended.reason ?? '').slice(0, maxReasonLength) : ''
-    sendSignal(rec({ kind: 'Ended', job, ending: rec({ ...ending, reason }) }))
+    sendSignal(rec({ kind: tags.AgentExited, job, ending: rec({ ...ending, reason }) }))
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
@@ -140,7 +141,8 @@ export function jobRunner(
       if (action < 0 && job.task === 'monitor') unplanned.add(key(job))
       if (isUrgent(job.task)) throttle.expedite(instanceOf(job))
     },
-    Run: signal => void ((signal as Run).job.task === 'asyncmon' ? reportFailure : run)(signal as Run),
+    [tags.RunAgent]: signal =>
+      void ((signal as RunAgent).job.task === 'asyncmon' ? reportFailure : run)(signal as RunAgent),
     CompareParameters: signal => void compare(signal as CompareParameters),
   }
   return { handlerFor: kind => signalHandlers[kind], close: throttle.close }

@@ -1,5 +1,5 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
-import type { NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
+import type { NodeEntry, OpHistoryEntry } from '../../../gen/policy/cib.ts'
 import type { Severity } from '../host/log.ts'
 import { type ActionResult, codes, statuses, undegraded } from './agents/operation.ts'
 
@@ -47,7 +47,7 @@ export function degradedText({ name }: Job, { code, reason }: ActionResult): str
 }
 
 /** `start timed out`, `monitor found it stopped`. */
-export function failureText({ task, status, code }: Pick<Outcome, 'task' | 'status' | 'code'>): string {
+export function failureText({ task, status, code }: Pick<OpHistoryEntry, 'task' | 'status' | 'code'>): string {
   if (status === statuses.timedOut) return `${task} timed out`
   if (code === 5) return `${task} failed with 5 (not installed)`
   return task === 'monitor' && code in rolesFound

@@ -3,7 +3,7 @@ import { active } from '../../../gen/policy/actions/actions.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
 import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
-import { started, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import { type SchedulerState, started, unpromoted } from '../../../gen/policy/state.ts'
 import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
@@ -77,7 +77,7 @@ function flagSamples(labels: Sample[0], flags: Readonly<Record<string, boolean>>
   return Object.entries(flags).map(([status, is]) => [{ ...labels, status }, Number(is)])
 }
 
-function nodeSamples({ hosts, cib }: Work_): Sample[] {
+function nodeSamples({ hosts, cib }: SchedulerState): Sample[] {
   return hosts.items.flatMap(({ name, online, standby, failStandby, maintenance, pending, unclean, shutdown }, at) =>
     flagSamples(
       { node: name, type: 'member' },
@@ -96,7 +96,7 @@ function nodeSamples({ hosts, cib }: Work_): Sample[] {
   )
 }
 
-function resourceSamples(work: Work_): Sample[] {
+function resourceSamples(work: SchedulerState): Sample[] {
   const rows = allPrimitives(work).flatMap(id => {
     const resource = resourceAt(work, id)
     const { removed, blocked, failed, role, unique } = resource
@@ -127,7 +127,7 @@ function resourceSamples(work: Work_): Sample[] {
 }
 
 /** As in crm_mon: for each resource that has run or failed on a node. */
-function failureMetrics(work: Work_): Metric[] {
+function failureMetrics(work: SchedulerState): Metric[] {
   const thresholds = new Map(work.resources.items.map(one => [one.name, one.threshold]))
   const all = work.cib.nodes.items.flatMap(({ name: node, peer, failures }) => {
     const counts = grouped(failures.items.map(one => [one.name, one.count] as const))

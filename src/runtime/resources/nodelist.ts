@@ -1,8 +1,9 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { reconciled, withFreeNames, withKept } from '../../../gen/cluster/identity.ts'
 import { mappingOf, ringNodesOf, withMapping } from '../../../gen/cluster/messages.ts'
-import type { Amend, Deferred, Listing, Obstacle } from '../../../gen/cluster/nodelist.ts'
+import type { AmendNodes, Deferred, Listing, Obstacle } from '../../../gen/cluster/nodelist.ts'
 import { rosterOf } from '../../../gen/cluster/roster.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { mapOf, rec, type SortedMap, setOf } from '../../core/value.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
@@ -72,8 +73,8 @@ export function obstacleText(node: NodeId, obstacle: Obstacle): string {
 /** Logs the changes that the machine `Nodelist` makes or defers. */
 export function nodelistLog(log: (text: string) => void): Listener {
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
-    Amend: signal => {
-      const { added, removed } = signal as Amend
+    [tags.AmendNodes]: signal => {
+      const { added, removed } = signal as AmendNodes
       for (const id of removed) log(`Node ${id} is removed from the CIB`)
       for (const [id, { name }] of added) log(`Node ${id} is added to the CIB as ${name}`)
     },

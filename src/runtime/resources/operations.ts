@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import { attributesOf } from '../../../gen/policy/unpack/nodes.ts'
-import { type About, emptyContext } from '../../../gen/policy/values.ts'
+import { emptyContext, type RuleContext } from '../../../gen/policy/values.ts'
 import { childrenOf } from '../../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from '../../policy/document.ts'
 import { memoised } from '../../policy/lookup.ts'
@@ -25,7 +25,7 @@ export function startParametersOf(cluster: Cluster, host: number, resource: stri
 
 interface Found extends Parameterized {
   readonly document: Document
-  readonly about: About
+  readonly about: RuleContext
 }
 
 type Finder = (resource: string) => Found | undefined
@@ -45,7 +45,7 @@ function finderOn(cluster: Cluster, host: number): Finder {
   if (!known || !node) return () => undefined
   const { document, resources } = known
   const attributes = attributesOf(node)
-  const about = { ...emptyContext, attributes } as About
+  const about = { ...emptyContext, attributes } as RuleContext
   return resource => {
     const found = parametersIn(document, resources, attributes)(resource)
     return found && { configured: found.configured, parameters: found.parameters, document, about }

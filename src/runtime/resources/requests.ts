@@ -1,5 +1,5 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import { type Answer, type Cluster, satellitesOf } from '../../../gen/cluster/messages.ts'
+import { type Cluster, type RequestAnswered, satellitesOf } from '../../../gen/cluster/messages.ts'
 import type { NoSpace } from '../../../gen/cluster/replication/storage.ts'
 import type { Stale } from '../../../gen/cluster/replication.ts'
 import {
@@ -9,6 +9,7 @@ import {
   type TicketSituation,
   ticketOrder,
 } from '../../../gen/cluster/ticket-requests.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { rec, type Value } from '../../core/value.ts'
@@ -98,7 +99,7 @@ export function createRequests(
     const id = ++count
     const { quorate: wasQuorate, ring } = controller()
     const answer = new Promise<boolean | Refused>(resolve => waiting.set(id, resolve))
-    sendSignal(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
+    sendSignal(rec({ kind: tags.SubmitRequest, id, order: rec({ kind, ...fields }) }))
     // A ticket's lease runs while its request waits, and the ticket's member repeats the request by itself.
     let timeoutMs = 'ticket' in fields ? stableRingMs : patience()
     let done = await awaitWithTimeout(system.clock, timeoutMs, answer)
@@ -241,7 +242,8 @@ export function createRequests(
     ask,
     order,
     editor,
-    retire: () => sendSignal(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
+    retire: () =>
+      sendSignal(rec({ kind: tags.SubmitRequest, id: ++count, order: rec({ kind: tags.RequestShutdown }) })),
     handlerFor: kind => {
       if (kind === 'Synchronized') return () => onSynchronized?.()
       if (kind === 'Stale')
@@ -251,7 +253,9 @@ export function createRequests(
           const { id, node: full, refused } = signal as NoSpace
           waiting.get(id)?.({ error: noSpaceText(nameIn(cluster(), full), refused) })
         }
-      return kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined
+      return kind === tags.RequestAnswered
+        ? signal => waiting.get((signal as RequestAnswered).id)?.((signal as RequestAnswered).done)
+        : undefined
     },
   }
 }

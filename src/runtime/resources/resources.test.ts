@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
@@ -80,7 +81,7 @@ describe('the resource service', () => {
     await rest()
     expect(asked).toMatchObject([{ resource: 'web', task: 'start', timeout: 5_000 }])
     expect(inputs).toEqual([
-      rec({ kind: 'Ended', job: start, ending: rec({ status: 0, code: 0, at: 1_000, reason: '' }) }),
+      rec({ kind: tags.AgentExited, job: start, ending: rec({ status: 0, code: 0, at: 1_000, reason: '' }) }),
     ])
     expect(logged).toEqual(['start of web done'])
   })
@@ -117,8 +118,8 @@ describe('the resource service', () => {
     const target = { name: 'beta', id: 2 }
     expect(asked[0]).toMatchObject({ device: { resource: 'power', type: 'fence_test' }, target, timeout: 9_000 })
     expect(inputs).toMatchObject([
-      { kind: 'Shot', done: true },
-      { kind: 'Shot', node: 2, done: false },
+      { kind: tags.FenceAgentResult, done: true },
+      { kind: tags.FenceAgentResult, node: 2, done: false },
     ])
     expect(logged).toEqual([
       'reboot of beta by power, since it is unseen (startup fencing)',
@@ -138,7 +139,7 @@ describe('an order', () => {
   test('is done when the ring has delivered it', async () => {
     const { resources, inputs, emit } = stage()
     const answer = resources.ask(confirm)
-    expect(inputs).toEqual([rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })])
+    expect(inputs).toEqual([rec({ kind: tags.SubmitRequest, id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })])
     emit('Answer', { id: 7, done: false })
     emit('Answer', { id: 1, done: true })
     expect(await answer).toEqual({ done: true })

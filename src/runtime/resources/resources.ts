@@ -1,6 +1,7 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { LeaseExpired } from '../../../gen/cluster/leases.ts'
-import type { Cluster, Loaded, Obey } from '../../../gen/cluster/messages.ts'
+import type { ApplyRequest, Cluster, Loaded } from '../../../gen/cluster/messages.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec, setOf } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
@@ -139,21 +140,21 @@ export function createResources(options: ResourcesOptions): Resources {
   let onRelease = (): void => clock.soon(options.stop)
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
-    Released: () => {
+    [tags.ReadyToExit]: () => {
       if (!released) onRelease()
       released = true
     },
     // The controller emits `RosterChanged` under this name after each event.
-    RosterIs: () => record.remember(controller().roles.get(node.self)),
+    [tags.RosterChanged]: () => record.remember(controller().roles.get(node.self)),
     Loaded: signal =>
       tryToReport(log, () => {
         for (const text of options.storedCost?.((signal as Loaded).cluster.cib) ?? [])
           log('cib', `the stored CIB is costly: ${text}`, 'warning')
       }),
     ReadClock: () => sendSignal(rec({ kind: 'ClockRead', reading: localTime(clock) })),
-    Obey: signal => {
-      const { order, from } = signal as Obey
-      if (order.kind === 'Retire' && from !== node.self)
+    [tags.ApplyRequest]: signal => {
+      const { order, from } = signal as ApplyRequest
+      if (order.kind === tags.RequestShutdown && from !== node.self)
         log('leaving', `${nameIn(cluster(), from)} has asked to shut down`)
     },
     ShutdownEscalated: () =>

@@ -3,6 +3,7 @@ import type { Announced } from '../../../gen/cluster/messages.ts'
 import type { Revised, Superseded } from '../../../gen/cluster/properties.ts'
 import type { Discarded } from '../../../gen/cluster/replication.ts'
 import type { Revision } from '../../../gen/cluster/revisions.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -49,7 +50,7 @@ export function revisionLog(folder: string, { cluster, writer, log }: ResourceCo
     Discarded: signal => keep(signal as Discarded),
     Announced: signal => {
       const { word, from } = signal as Announced
-      if (word.kind === 'KeepsAside')
+      if (word.kind === tags.ConflictReport)
         for (const one of word.revisions) log('cib', conflictText(nameIn(cluster(), from), one), 'warning')
     },
   }

@@ -1,6 +1,7 @@
 import path from 'node:path'
-import type { AttributesAre, Departing } from '../../../gen/cluster/messages.ts'
+import type { AttributesChanged, Departing } from '../../../gen/cluster/messages.ts'
 import { agreedSbdNodes, announcesSbd, type SbdAnnouncement, sbdNodesAfter } from '../../../gen/cluster/sbd-fencing.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { mapOf, rec, type SortedSet, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -52,7 +53,7 @@ export function sbdNodes(
     }
   }
 
-  function note({ written }: AttributesAre): void {
+  function note({ written }: AttributesChanged): void {
     // `written` omits the members that have no attribute.
     announcements = [...members()].map(id => {
       const list = written.get(id)?.get(knownAttribute)?.exact.split(',').map(Number)
@@ -75,7 +76,7 @@ export function sbdNodes(
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
-    AttributesAre: signal => note(signal as AttributesAre),
+    [tags.AttributesChanged]: signal => note(signal as AttributesChanged),
     Regular: announce,
     StateSetAside: () => {
       known = setOf([])

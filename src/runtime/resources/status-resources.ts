@@ -3,7 +3,7 @@ import { lastAction, runs, showsFailure } from '../../../gen/cluster/outcomes.ts
 import type { Cib, History, NodeEntry } from '../../../gen/policy/cib.ts'
 import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
-import { type Host, type Resource, stopped } from '../../../gen/policy/state.ts'
+import { type Resource, type SchedulerNode, stopped } from '../../../gen/policy/state.ts'
 import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
 import { emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
 import { manualConstraints, manualEffect } from '../../policy/edits/placement.ts'
@@ -63,7 +63,7 @@ export interface FailedOperation {
   readonly reason: string
 }
 
-export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): ResourceStatus[] {
+export function resourceStatuses(cluster: Cluster, hosts: readonly SchedulerNode[]): ResourceStatus[] {
   const { cib } = cluster
   const nodes = cib.nodes.items
   const histories = grouped(

@@ -2,7 +2,7 @@ import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
 import { withoutOldRoutes } from '../../../gen/cluster/migration.ts'
 import { isActionEntry, showsFailure } from '../../../gen/cluster/outcomes.ts'
-import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
+import type { History, NodeEntry, OpHistoryEntry } from '../../../gen/policy/cib.ts'
 import { statusPending } from '../../../gen/policy/ocf.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -19,7 +19,7 @@ import { instanceOf } from './operations.ts'
 import { type Lock, locksOf } from './shutdown-locks.ts'
 
 type Values = Readonly<Record<string, string | number | boolean | null | undefined>>
-type Digests = (resource: string, outcome: Outcome) => Values
+type Digests = (resource: string, outcome: OpHistoryEntry) => Values
 
 /**
  * A CIB with this node's view of the cluster as its status section, in the form that Pacemaker's controller writes. The first
@@ -123,12 +123,12 @@ const [unknownStatus, cancelled] = [-2, 1]
  * In Pacemaker, a pending action replaces the last one, whose digests show changed parameters. A monitor that fails has only the entry of
  * the last failure.
  */
-function asPacemakerRecords({ outcomes: { items }, changedSinceStart }: History): readonly Outcome[] {
+function asPacemakerRecords({ outcomes: { items }, changedSinceStart }: History): readonly OpHistoryEntry[] {
   // During a probe after a cleanup, the last known state is the better guess.
   const current =
     items.findLast(one => isActionEntry(one) && !(one.status === statusPending && one.task === 'monitor')) ??
     items.findLast(isActionEntry)
-  const isLastFailure = ({ task, interval }: Outcome): boolean =>
+  const isLastFailure = ({ task, interval }: OpHistoryEntry): boolean =>
     items.some(one => one.latest && one.task === task && one.interval === interval)
   return items.flatMap(one => {
     if (one === current) return { ...one, parameters: changedSinceStart ?? 'Same' }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import type { Job, Own } from '../../../gen/cluster/outcomes.ts'
+import type { Job, NodeHistory } from '../../../gen/cluster/outcomes.ts'
 import { emptyHistory, withAgentResult as ended, withPendingOperation } from '../../../gen/cluster/outcomes.ts'
 import { asFenced, asLost, asOnline } from '../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
@@ -16,7 +16,7 @@ const { cib: read, ...rest } = clusterIn(cib(`${trial('web')}${trial('shop')}`))
 const [alpha, beta] = read.nodes.items as [NodeEntry, NodeEntry]
 
 /** The outcome of an operation, with an exit code and a status. */
-const ending = (own: Own, what: Job, code = 0, status = 0) =>
+const ending = (own: NodeHistory, what: Job, code = 0, status = 0) =>
   ended(own, what, rec({ status, code, at: 60 }) as never, true)
 
 function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object = {}, scheduler?: object) {
@@ -56,7 +56,8 @@ test('the status shows a standby by on-fail, and a block by multiple-active', ()
   const { resources } = clusterIn(cib(trial('web', monitor + meta({ 'multiple-active': 'block' })))).cib
   const runs = ending(emptyHistory, job('web', 'start'))
   const failed = ending(runs, job('web', 'monitor', { interval: 1_000 }), 7)
-  const text = (a: Own, b: Own) => resourcesText(statusOf([asOnline(alpha, a), asOnline(beta, b)], { resources }))
+  const text = (a: NodeHistory, b: NodeHistory) =>
+    resourcesText(statusOf([asOnline(alpha, a), asOnline(beta, b)], { resources }))
   expect(text(emptyHistory, failed)).toContain('Online: [ alpha ]\n  * Standby after a failure: [ beta ]')
   expect(text(runs, runs)).toMatch(/Online: \[ alpha beta \].*Started \[ alpha beta \] \(blocked\)/s)
 })
@@ -85,7 +86,7 @@ describe('a resource', () => {
     const unfenced =
       '<cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set>'
     const { settings } = clusterIn(cib('').replace('<crm_config/>', `<crm_config>${unfenced}</crm_config>`)).cib
-    const blocked = (own: Own) => statusOf([asOnline(alpha, own), beta], { settings }).resources[0]?.blocked
+    const blocked = (own: NodeHistory) => statusOf([asOnline(alpha, own), beta], { settings }).resources[0]?.blocked
     expect(blocked(ending(runs, job('web', 'stop'), 1))).toBe(true)
     expect(blocked(ending(runs, job('web', 'monitor', { interval: 1000 }), 1))).toBeUndefined()
   })
@@ -95,7 +96,7 @@ describe('a resource', () => {
     expect(of('old', asOnline(alpha, ending(old, job('old', 'stop'))), beta)).toBeUndefined()
   })
   test('reports the failed operation with its node, time and fail count', () => {
-    const failures = (own: Own) => of('web', asOnline(alpha, own), beta)?.failures
+    const failures = (own: NodeHistory) => of('web', asOnline(alpha, own), beta)?.failures
     const time = 'at 1970-01-01T00:01:00.000Z'
     expect(failures(ending(emptyHistory, job('web', 'start'), 1, 2))).toEqual([
       `start timed out on alpha ${time}; fail count INFINITY`,
@@ -125,7 +126,7 @@ test('nodes are online, leaving, in standby, offline or unclean', () => {
   const own = (name: string) => {
     const value = { text: 'true', truth: true, score: null, ms: null, number: null, thousandths: null }
     const block = rec({ rule: rec({ kind: 'Known', holds: true }), values: mapOf<string, Value>([[name, rec(value)]]) })
-    return rec({ ...emptyHistory, transient: new List([block]) }) as Own
+    return rec({ ...emptyHistory, transient: new List([block]) }) as NodeHistory
   }
   const is = (entry: NodeEntry) => statusOf([entry, beta]).nodes.find(one => one.name === 'alpha')?.is
   expect(is(asOnline(alpha, emptyHistory))).toBe('online')

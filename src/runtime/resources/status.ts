@@ -7,7 +7,7 @@ import {
   withTransientAttributes,
 } from '../../../gen/cluster/messages.ts'
 import type { Cib } from '../../../gen/policy/cib.ts'
-import type { Host } from '../../../gen/policy/state.ts'
+import type { SchedulerNode } from '../../../gen/policy/state.ts'
 import { isSatellite, unpackNodes } from '../../../gen/policy/unpack/nodes.ts'
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { emptyContext } from '../../../gen/policy/values.ts'
@@ -230,7 +230,7 @@ function lacksQuorum(cib: Cib): boolean {
 }
 
 /** `startingUp` means that the cluster has just started, and is waiting for all its nodes. */
-function notesOn(cib: Cib, hosts: readonly Host[], startingUp: boolean): string[] {
+function notesOn(cib: Cib, hosts: readonly SchedulerNode[], startingUp: boolean): string[] {
   const { fencing, devices, maintenance, stopAll } = optionsOf(cib)
   const unseen = cib.nodes.items.filter(one => !one.peer?.online && !isSatellite(one)).map(one => one.name)
   const lost = hosts.filter(one => one.unclean).map(one => one.name)
@@ -248,7 +248,7 @@ function notesOn(cib: Cib, hosts: readonly Host[], startingUp: boolean): string[
 }
 
 /** The state of a node as the scheduler sees it. */
-function stateOf({ online, unclean, shutdown, standby, maintenance }: Host): NodeStatus['is'] {
+function stateOf({ online, unclean, shutdown, standby, maintenance }: SchedulerNode): NodeStatus['is'] {
   if (unclean) return 'unclean'
   if (!online) return 'offline'
   if (shutdown) return 'leaving'

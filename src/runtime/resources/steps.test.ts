@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { emptyHistory, withAgentResult, withOutdatedParameters } from '../../../gen/cluster/outcomes.ts'
 import { idleInput, planTransition } from '../../../gen/cluster/planner.ts'
 import { readySteps, type Step, stepsOf, withPredecessors } from '../../../gen/cluster/steps.ts'
+import { tags } from '../../../gen/tags.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import { decided, dummy, runs } from '../../policy/testing/small-cib.ts'
 import { job } from './testing/cib.ts'
@@ -15,7 +16,9 @@ test('a resource that may migrate live is not started again', () => {
     states: { a: runs('machine') },
     nodes: { a: '<instance_attributes id="i"><nvpair id="i-s" name="standby" value="true"/></instance_attributes>' },
   })
-  const tasks = [...stepsOf(input.cib)].flatMap(([, { deed }]) => (deed.kind === 'Runs' ? [deed.job.task] : []))
+  const tasks = [...stepsOf(input.cib)].flatMap(([, { deed }]) =>
+    deed.kind === tags.RunOperation ? [deed.job.task] : [],
+  )
   expect(tasks.filter(task => task !== 'monitor')).toEqual(
     expect.arrayContaining(['migrate_to', 'migrate_from', 'stop']),
   )
@@ -24,9 +27,9 @@ test('a resource that may migrate live is not started again', () => {
 
 test('a cycle of unfencing, stop and probe begins with the unfencing', () => {
   const deeds = [
-    { kind: 'Runs', job: job('web', 'stop') },
-    { kind: 'Runs', job: job('address', 'monitor') },
-    { kind: 'Fences', action: 'on' },
+    { kind: tags.RunOperation, job: job('web', 'stop') },
+    { kind: tags.RunOperation, job: job('address', 'monitor') },
+    { kind: tags.FenceNode, action: 'on' },
   ]
   const steps = deeds.map(
     (deed, id) =>
@@ -73,7 +76,9 @@ test('a promotion waits for the demotion of a cloned group that is only half pro
     const { steps } = planTransition(rec({ ...idleInput(input.cib), protocol }))
     const [promotion, demotion] = ['promote', 'demote'].map(
       task =>
-        [...steps].find(([, { deed }]) => deed.kind === 'Runs' && deed.job.name === 'x' && deed.job.task === task)[0],
+        [...steps].find(
+          ([, { deed }]) => deed.kind === tags.RunOperation && deed.job.name === 'x' && deed.job.task === task,
+        )[0],
     )
     return withPredecessors(steps, setOf([promotion])).has(demotion)
   }

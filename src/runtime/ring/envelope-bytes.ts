@@ -1,5 +1,5 @@
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto'
-import type { Content, Greet } from '../../../gen/totem/envelope.ts'
+import type { Content, SendHello } from '../../../gen/totem/envelope.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { make } from '../../core/ops.ts'
 import type { Authkey } from './authkey.ts'
@@ -47,7 +47,7 @@ export function readCounter(bytes: Buffer): number | undefined {
 }
 
 /** Encodes a greeting with its authentication tag. */
-export function helloBytes(key: Authkey, sender: NodeId, hello: Greet): Buffer {
+export function helloBytes(key: Authkey, sender: NodeId, hello: SendHello): Buffer {
   const bytes = Buffer.alloc(size.hello)
   writeHead(bytes, { kind: head.hello, key: key.id, sender })
   bytes.writeUInt32BE(hello.receiver, 12)

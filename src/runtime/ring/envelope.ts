@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import {
   type Admitted,
   type Arrived,
@@ -5,12 +6,12 @@ import {
   type Draw,
   type Drawn,
   type Dropped as DroppedSignal,
-  type Greet,
   type Outgoing,
   type Reason,
   type Rekey,
   type Seal,
   type Sealed,
+  type SendHello,
   Sessions,
 } from '../../../gen/totem/envelope.ts'
 import type { Effect, Input, Named, NodeId } from '../../core/machine.ts'
@@ -101,8 +102,8 @@ export function createEnvelope(options: EnvelopeOptions): Envelope {
         const value = Buffer.from(options.randomBytes(size.nonce)).toString('latin1')
         return step({ kind: 'signal', signal: make<Drawn>({ kind: 'Drawn', purpose, value }) })
       }
-      case 'Greet': {
-        const hello = signal as Greet
+      case tags.SendHello: {
+        const hello = signal as SendHello
         const key = keys.get(hello.key)
         if (key) options.greet(hello.receiver, helloBytes(key, self, hello))
         return undefined

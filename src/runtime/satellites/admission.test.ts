@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { Parent, type ParentState } from '../../../gen/satellite/parent.ts'
+import { tags } from '../../../gen/tags.ts'
 import { configureNode } from '../../core/configure-node.ts'
 import type { Named } from '../../core/machine.ts'
 import { initialState, nodeStep } from '../../core/stack.ts'
@@ -22,8 +23,8 @@ function cluster(ids: readonly number[], satellites: readonly number[], limits =
       states.set(node.self, step.state)
       for (const { effect } of step.effects) {
         if (effect.kind === 'arm') timers.push(effect.timer.kind)
-        if (effect.kind === 'emit' && effect.signal.kind === 'Tell')
-          words.push(rec({ ...effect.signal, kind: 'Told', from: node.self }))
+        if (effect.kind === 'emit' && effect.signal.kind === tags.ParentMulticast)
+          words.push(rec({ ...effect.signal, kind: tags.ParentDeliver, from: node.self }))
       }
     }
     for (let word = words.shift(); word; word = words.shift()) sendSignal(word)
@@ -66,10 +67,10 @@ test.each([
 ])('with %o a parent keeps %i to %i messages, and knows the last that it has dropped', (limits, least, most) => {
   const { install, sendSignal, stateOf } = cluster([1], [101], limits)
   install([1])
-  const say = (word: object) => sendSignal(rec({ kind: 'Told', word: rec(word), from: 1 }))
+  const say = (word: object) => sendSignal(rec({ kind: tags.ParentDeliver, word: rec(word), from: 1 }))
   const own = setOf([rec({ group: 'g', pid: 1 })])
   const arrival = rec({ life: 1, own, resumes: false, debt: null })
-  say({ kind: 'Binds', satellite: 101, bond: stateOf(1).sessions.get(101)?.bond, arrival })
+  say({ kind: tags.Bind, satellite: 101, bond: stateOf(1).sessions.get(101)?.bond, arrival })
   const payload = rec({ kind: 'GroupMcast', group: 'g', pid: 1, body: '0123456789', size: 10 })
   const sizes = new Set<number>()
   for (let sent = 0; sent < 100; sent++) {

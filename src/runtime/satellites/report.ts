@@ -1,5 +1,6 @@
-import type { Known } from '../../../gen/satellite/messages.ts'
+import type { SatelliteEntry } from '../../../gen/satellite/messages.ts'
 import type { ParentState } from '../../../gen/satellite/parent.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
 import type { SatellitesFile } from './satellites-file.ts'
@@ -50,7 +51,7 @@ export function reportOf(state: ParentState, file: SatellitesFile, ring: readonl
     }
     const parent = parentOf(known)
     if (parent === null)
-      return { ...listed, state: known.gone || known.whose.kind === 'Nobodys' ? 'absent' : 'connecting' }
+      return { ...listed, state: known.gone || known.whose.kind === tags.NoParent ? 'absent' : 'connecting' }
     loads.set(parent, (loads.get(parent) ?? 0) + 1)
     return { ...listed, state: 'attached', parent }
   })
@@ -73,6 +74,6 @@ export function parentsNow({ known }: ParentState): Readonly<Record<string, Node
   return Object.fromEntries([...known].map(([id, one]) => [id, parentOf(one)]))
 }
 
-function parentOf({ whose }: Known): NodeId | null {
+function parentOf({ whose }: SatelliteEntry): NodeId | null {
   return whose.kind === 'Held' ? whose.parent : null
 }

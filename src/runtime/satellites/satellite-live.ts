@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
@@ -129,7 +130,7 @@ function enquiryWarning(log: Log): (bytes: Uint8Array) => void {
   return bytes => {
     codec ??= satelliteMachine(true).then(codecOf)
     codec.then(
-      ({ decode }) => decode(bytes)?.kind === 'Enquire' && log('resources', warning),
+      ({ decode }) => decode(bytes)?.kind === tags.RequestState && log('resources', warning),
       (error: Error) => log('resources', `a message of the parent cannot be read: ${error.message}`),
     )
   }

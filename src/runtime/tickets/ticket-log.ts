@@ -1,4 +1,5 @@
-import type { Obstacle, Standing } from '../../../gen/ticket/messages.ts'
+import { tags } from '../../../gen/tags.ts'
+import type { CandidacyChanged, Obstacle } from '../../../gen/ticket/messages.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { NodeStep } from '../../core/stack.ts'
 import type { Log } from '../daemon/daemon.ts'
@@ -76,7 +77,7 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
     observe: ({ parts }) => {
       logWaiting()
       const signals = parts.flatMap(({ effects }) => effects.flatMap(one => (one.kind === 'emit' ? [one.signal] : [])))
-      const standing = signals.findLast((one): one is Standing => one.kind === 'Standing')
+      const standing = signals.findLast((one): one is CandidacyChanged => one.kind === tags.CandidacyChanged)
       if (!standing) return
       const now = standing.obstacle && obstacleText(standing.obstacle)
       if (now !== obstacle)

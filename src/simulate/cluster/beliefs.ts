@@ -1,6 +1,7 @@
 import type { FencingOver } from '../../../gen/cluster/fencer.ts'
 import type { Planned } from '../../../gen/cluster/messages.ts'
 import { isClean } from '../../../gen/cluster/peers.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Regular } from '../../../gen/totem/types.ts'
 import type { NodeId } from '../../core/machine.ts'
@@ -73,7 +74,7 @@ export function watchBeliefs(world: World): void {
             note(acted, process)
             checkAbsent(process, signal as Planned)
           }
-        case 'Shoot':
+        case tags.CallFenceAgent:
           return signal => void fenceTargets.add(peerOf(process, (signal as { node?: NodeId }).node ?? 0))
         case 'FencingOver':
           return signal => checkFenced(process, signal as FencingOver)

@@ -1,5 +1,6 @@
 import { promoted } from '../../../gen/policy/state.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
+import { tags } from '../../../gen/tags.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import type { Element } from '../../formats/cib/xml.ts'
@@ -60,7 +61,7 @@ export function factsOf(site: SiteSetup): CibFacts {
         (!meta.get('promotable')?.truth || monitors.some(one => one.role === promoted)),
     })
   }
-  const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === 'Needs' ? [one._1.ticket] : [])))
+  const tickets = new Set(cib.constraints.items.flatMap(one => (one.kind === tags.RscTicket ? [one._1.ticket] : [])))
   const longestInterval = Math.max(0, ...entries.flatMap(one => one.operations.items.map(op => op.interval)))
   const unfences = entries.some(one => merged(one.meta, emptyContext).get('provides')?.text === 'unfencing')
   const noQuorumPolicy = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text ?? 'stop'

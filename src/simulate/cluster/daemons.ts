@@ -1,5 +1,6 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { oldestProtocol } from '../../../gen/cluster/versions.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
@@ -48,7 +49,7 @@ export type Spec = (name: string) => AnyMachine
 type Start = (process: Process) => Promise<Daemon>
 
 const restartDelay = 5000
-const observedInputs = ['Shot', 'Ended', 'ParametersCompared']
+const observedInputs = [tags.FenceAgentResult, tags.AgentExited, 'ParametersCompared']
 
 /** Thrown when a configuration or an option of the simulation is invalid. */
 export class ConfigurationError extends Error {}

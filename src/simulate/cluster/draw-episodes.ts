@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import type { Random } from '../../core/random.ts'
 import { type CibFacts, edits } from './cib.ts'
 import type { Fault, Trigger } from './schedule.ts'
@@ -218,7 +219,14 @@ const interruptedFencing: Episode = (r, at, stage) => [
   ...(r.chance(0.3) ? [{ at: at - 1, kind: 'fencing-slow', on: stage.names, ms: 30_000 } as const] : []),
   ...slow(r, at, stage, 'probe'),
   { ...loss(r, at, []), ...nodeOf(r, stage) },
-  ...(r.chance(0.6) ? interruption(r, at + r.pick([1, 1, 8000]), stage, ['Shoot', 'Shot', 'Regular', 'Serving']) : []),
+  ...(r.chance(0.6)
+    ? interruption(r, at + r.pick([1, 1, 8000]), stage, [
+        tags.CallFenceAgent,
+        tags.FenceAgentResult,
+        'Regular',
+        'Serving',
+      ])
+    : []),
 ]
 
 /** A transient attribute is set around the time at which its node, or another, is lost. */

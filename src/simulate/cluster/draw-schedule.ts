@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import type { Random } from '../../core/random.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { type CibFacts, edits } from './cib.ts'
@@ -29,7 +30,7 @@ const ticketMixes: readonly (readonly Kind[])[] = [
   ['one-way-cut', 'partition', 'state-lost', 'kill', 'grant'],
   ['partition', 'agent-hangs', 'replace', 'resource-dies'],
 ]
-const commonTriggers: readonly Trigger[] = ['Regular', 'Serving', 'Execute', 'Shoot', 'Revised']
+const commonTriggers: readonly Trigger[] = ['Regular', 'Serving', 'Execute', tags.CallFenceAgent, 'Revised']
 const actions = ['probe', 'probe', 'start', 'start', 'stop', 'stop', 'stop', 'monitor', 'notify', 'promote', 'demote']
 
 /** The possible targets of the faults at one site. */

@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import type { Random } from '../../core/random.ts'
 import type { Fault } from './schedule.ts'
 import { drbdResource, namesIn, type SiteSetup } from './setup.ts'
@@ -20,7 +21,7 @@ function isolation(r: Random, at: number, name: string): Fault {
 /** A target's sbd hangs or loses the disk, around the time at which a message is written for it. */
 function sbdFails(r: Random, at: number, names: readonly string[]): Fault[] {
   const target = r.pick(names)
-  const when = r.chance(0.7) && ({ when: 'Shoot' } as const)
+  const when = r.chance(0.7) && ({ when: tags.CallFenceAgent } as const)
   const action = r.pick(['hangs', 'loses-disk'])
   return [isolation(r, at, target), { at, kind: 'sbd-fails', on: [target], action, ms: 12_000, ...when }]
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { protocolVersion } from '../../../gen/cluster/versions.ts'
+import { tags } from '../../../gen/tags.ts'
 import { rec } from '../../core/value.ts'
 import { safeguards } from '../../runtime/resources/safeguards.ts'
 import { resourcesStatus } from '../../runtime/resources/status.ts'
@@ -58,7 +59,7 @@ test('a graph without orderings has its starts refused, shown, counted and made 
 test('members whose plans differ say so, and form a new ring', async () => {
   let notes = ''
   const observe = ({ clock, machines: [first, second] }) => {
-    const word = rec({ kind: 'PromotionDue' })
+    const word = rec({ kind: tags.PauseOver })
     clock.at(8000, () => second.processes.get('node').host.sendSignal(rec({ kind: 'Announced', word, from: 1 })))
     clock.at(8900, () => (notes = notesAt(first)))
   }

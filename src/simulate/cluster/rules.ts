@@ -1,5 +1,6 @@
 import type { Execute } from '../../../gen/cluster/messages.ts'
 import { type Job, sameResource } from '../../../gen/cluster/outcomes.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { same } from '../../core/value.ts'
 import { clusterAt, isQuorate, membersAt } from './daemon-state.ts'
@@ -38,7 +39,9 @@ export function watchQuorum(world: World): void {
       if (kind === 'Planned' || kind === 'FallbackBegun')
         return () => void (isQuorate(process.machine) && entitled.add(process))
       if (kind === 'Execute') return signal => checkStart(process, signal as Execute)
-      return kind === 'Survey' ? signal => checkFencing(process, (signal as { node?: NodeId }).node ?? 0) : undefined
+      return kind === tags.QueryTopology
+        ? signal => checkFencing(process, (signal as { node?: NodeId }).node ?? 0)
+        : undefined
     },
   })
 }
@@ -93,7 +96,7 @@ export function watchExecutors(world: World): void {
 
   world.observers.push({
     handlerFor: (process, kind) => {
-      const record = kind === 'Run' ? begin : kind === 'Ended' ? end : undefined
+      const record = kind === tags.RunAgent ? begin : kind === tags.AgentExited ? end : undefined
       return record && (signal => record(process, (signal as Execute).job))
     },
   })

@@ -1,8 +1,15 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
-import { emptyHistory, type Job, type Own, withAgentResult, withUnfencedMark } from '../../../gen/cluster/outcomes.ts'
+import {
+  emptyHistory,
+  type Job,
+  type NodeHistory,
+  withAgentResult,
+  withUnfencedMark,
+} from '../../../gen/cluster/outcomes.ts'
 import { asFenced, asOnline } from '../../../gen/cluster/peers.ts'
 import { runScheduler, stepsIn } from '../../../gen/cluster/steps.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
+import { tags } from '../../../gen/tags.ts'
 import { List, mapOf, rec } from '../../core/value.ts'
 import { clusterAt } from './daemon-state.ts'
 import { isRunning, type Site } from './world.ts'
@@ -43,7 +50,7 @@ export function runnableOn(
   })
   const granted = tickets ? mapOf(tickets.map(name => [name, false] as const)) : cib.tickets
   const transition = runScheduler(rec({ ...cib, quorate: true, nodes: new List(nodes), tickets: granted }))
-  const jobs = [...stepsIn(transition)].flatMap(([, { deed }]) => (deed.kind === 'Runs' ? [deed.job] : []))
+  const jobs = [...stepsIn(transition)].flatMap(([, { deed }]) => (deed.kind === tags.RunOperation ? [deed.job] : []))
   const instances = transition.work.resources.items.filter(one => primitives.has(one.name) && !one.removed)
   return [...new Set(instances.map(one => (one.unique ? nameOf(one) : one.name)))].flatMap(resource => {
     const planned = (task: string): number => jobs.filter(one => nameOf(one) === resource && one.task === task).length
@@ -68,9 +75,9 @@ function actualHistory(
   { failures, peer }: NodeEntry,
   cib: Cib,
   primitives: ReadonlySet<string>,
-): Own {
+): NodeHistory {
   const histories = new List((peer?.histories.items ?? []).filter(one => one.class === 'stonith'))
-  let own: Own = withUnfencedMark(rec({ ...emptyHistory, failures, histories }))
+  let own: NodeHistory = withUnfencedMark(rec({ ...emptyHistory, failures, histories }))
   for (const instance of new Set([...primitives, ...machine.resources.keys()])) {
     const [name = '', number] = instance.split(':')
     const entry = cib.resources.items.find(one => one.name === name)

@@ -1,3 +1,4 @@
+import { tags } from '../../../gen/tags.ts'
 import type { TimedFault } from '../fault.ts'
 
 /** The two daemons that a machine may have. */
@@ -69,8 +70,8 @@ export const triggers = {
   Regular: 'new ring',
   Serving: 'first transition of a ring',
   Execute: 'resource action',
-  Shoot: 'call of a fence device',
-  Shot: 'answer of a fence device',
+  [tags.CallFenceAgent]: 'call of a fence device',
+  [tags.FenceAgentResult]: 'answer of a fence device',
   Revised: 'stored change',
   WriteTicket: 'write of a ticket',
   probe: 'probe',

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine } from '../../core/machine.ts'
 import type { Shape } from '../../core/shape.ts'
 import { key, List, type Value } from '../../core/value.ts'
@@ -9,7 +10,7 @@ import { provideShipped } from './provide.ts'
 
 /** The machines that send their messages through a CPG group: the released module of each, and the signal that carries them. */
 const carriers: Readonly<Record<string, readonly [module: string, signal: string]>> = {
-  ParentWords: ['satellite-nodes', 'Tell'],
+  ParentWords: ['satellite-nodes', tags.ParentMulticast],
   ControllerWords: ['cluster-nodes', 'Announce'],
 }
 

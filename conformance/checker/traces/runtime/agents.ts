@@ -1,5 +1,6 @@
-import type { Ended, Run } from '../../../../gen/cluster/messages.ts'
+import type { AgentExited, RunAgent } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import { tags } from '../../../../gen/tags.ts'
 import type { Spawn } from '../../../../src/trace/observations.ts'
 import { type Fault, lateSlack, type Moment, type RuleChecker, type Tally } from './rules.ts'
 
@@ -54,7 +55,7 @@ export function agentRules(running: readonly Job[], now: Readonly<Moment>, tally
     return undefined
   }
 
-  function ended({ job, ending: { status, code } }: Ended): Fault | undefined {
+  function ended({ job, ending: { status, code } }: AgentExited): Fault | undefined {
     const name = nameOfJob(job)
     const call = calls.get(name)
     if (!call) return { rule: 'agentResult', why: `the ${name} has a result, but is not in flight` }
@@ -93,11 +94,14 @@ export function agentRules(running: readonly Job[], now: Readonly<Moment>, tally
       return undefined
     },
     took: ({ outside: { input }, signals }) => {
-      const fault = input.kind === 'signal' && input.signal.kind === 'Ended' ? ended(input.signal as Ended) : overdue()
+      const fault =
+        input.kind === 'signal' && input.signal.kind === tags.AgentExited
+          ? ended(input.signal as AgentExited)
+          : overdue()
       for (const process of alive.values()) if (now.awake > process.killBy) process.isLate = true
       for (const signal of signals)
-        if (signal.kind === 'Run')
-          calls.set(nameOfJob((signal as Run).job), { time: now.time, processes: [], deadline: Infinity })
+        if (signal.kind === tags.RunAgent)
+          calls.set(nameOfJob((signal as RunAgent).job), { time: now.time, processes: [], deadline: Infinity })
       return fault
     },
     open: () =>

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { tags } from '../../../../gen/tags.ts'
 import { rec, setOf } from '../../../../src/core/value.ts'
 import type { Event } from '../../../../src/trace/format.ts'
 import type { FileCall, Observation, Spawn } from '../../../../src/trace/observations.ts'
@@ -50,7 +51,7 @@ const save = { kind: 'save', calls } as const
 const savesWithout = (call: FileCall): Step => ({ seen: [{ ...save, calls: calls.filter(one => one !== call) }] })
 
 const job = { name: 'web', number: null, task: 'start', interval: 0, class: 'ocf' }
-const runs: Step = { signals: [{ kind: 'Run', job }] }
+const runs: Step = { signals: [{ kind: tags.RunAgent, job }] }
 const agent: Spawn = {
   kind: 'spawn',
   process: 0,
@@ -66,14 +67,18 @@ const exits = (code: number | null, time = 0): Step => ({ time, seen: [{ kind: '
 const [done, timedOut, error] = [0, 2, 4]
 const ends = (status: number, code: number, time = 0): Step => ({
   time,
-  input: { kind: 'signal', signal: { kind: 'Ended', job, ending: { status, code } } },
+  input: { kind: 'signal', signal: { kind: tags.AgentExited, job, ending: { status, code } } },
 })
 
-const shoots: Step = { signals: [{ kind: 'Shoot', device: 'power', node: 2, name: 'beta', action: 'reboot' }] }
+const shoots: Step = {
+  signals: [{ kind: tags.CallFenceAgent, device: 'power', node: 2, name: 'beta', action: 'reboot' }],
+}
 const fences = (action: string, subject: string): Step => ({
   seen: [{ ...agent, resource: 'power', task: 'reboot', standard: 'stonith', action, subject }],
 })
-const shot: Step = { input: { kind: 'signal', signal: { kind: 'Shot', device: 'power', node: 2, done: true } } }
+const shot: Step = {
+  input: { kind: 'signal', signal: { kind: tags.FenceAgentResult, device: 'power', node: 2, done: true } },
+}
 
 test.each<[string, Step[]]>([
   ['a timer within its bounds', [arms, reads(2000), { time: 4000, input: fires }]],

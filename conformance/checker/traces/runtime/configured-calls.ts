@@ -1,14 +1,15 @@
 import { agentActionOf, isQuery } from '../../../../gen/cluster/fence-devices.ts'
-import type { Shoot, Shot } from '../../../../gen/cluster/fencer.ts'
-import type { Ended, Execute, Planned, Run } from '../../../../gen/cluster/messages.ts'
+import type { CallFenceAgent, FenceAgentResult } from '../../../../gen/cluster/fencer.ts'
+import type { AgentExited, Execute, Planned, RunAgent } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import { tags } from '../../../../gen/tags.ts'
 import type { Named } from '../../../../src/core/machine.ts'
 import type { Observation, Spawn } from '../../../../src/trace/observations.ts'
 import { fenceTasks, nameOf, nameOfJob, queries } from './agents.ts'
 import { type Fault, lateSlack, type Moment, type Omissions, type RuleChecker } from './rules.ts'
 
 interface Fencing {
-  readonly call: Shoot
+  readonly call: CallFenceAgent
   readonly time: number
   /** Since when nothing but its delay has held it up, without pauses. It is infinite if other calls may have. */
   free: number
@@ -96,22 +97,23 @@ export function configuredCallRules(now: Readonly<Moment>, { uncompared, unstart
     return one.kind === 'spawn' ? spawned(one) : undefined
   }
 
-  function jobEnded({ job, ending }: Ended): void {
+  function jobEnded({ job, ending }: AgentExited): void {
     const call = jobs.get(nameOfJob(job))
     jobs.delete(nameOfJob(job))
     if (call && !call.hasBegun && ending.status > cancelled) unstarted.add(job.name)
   }
 
   function hear(signal: Named): void {
-    if (signal.kind === 'Run') jobs.set(nameOfJob((signal as Run).job), { job: (signal as Run).job, time: now.time })
+    if (signal.kind === tags.RunAgent)
+      jobs.set(nameOfJob((signal as RunAgent).job), { job: (signal as RunAgent).job, time: now.time })
     if (signal.kind === 'Execute' && (signal as Execute).job.interval > 0)
       current.add(nameOfJob((signal as Execute).job))
     if (signal.kind === 'Planned' && (signal as Planned).cluster.source !== source) {
       source = (signal as Planned).cluster.source
       current.clear()
     }
-    if (signal.kind !== 'Shoot') return
-    const call = signal as Shoot
+    if (signal.kind !== tags.CallFenceAgent) return
+    const call = signal as CallFenceAgent
     // A device takes one call at a time, and one may have begun before the trace.
     const isFree = source !== undefined && !fencings.some(one => one.call.device === call.device)
     fencings.push({ call, time: now.time, free: isFree ? now.awake : Infinity })
@@ -120,11 +122,14 @@ export function configuredCallRules(now: Readonly<Moment>, { uncompared, unstart
   return {
     saw,
     took: ({ outside: { input }, signals }) => {
-      const shot = input.kind === 'signal' && input.signal.kind === 'Shot' ? (input.signal as Shot) : undefined
+      const shot =
+        input.kind === 'signal' && input.signal.kind === tags.FenceAgentResult
+          ? (input.signal as FenceAgentResult)
+          : undefined
       const ended = shot && fencings.find(({ call }) => call.device === shot.device && call.node === shot.node)
       const isLone = !fencings.some(one => one !== ended && one.call.device === shot?.device)
       if (ended && !ended.hasBegun && isLone && !isQuery(ended.call.action)) unstarted.add(ended.call.device)
-      if (input.kind === 'signal' && input.signal.kind === 'Ended') jobEnded(input.signal as Ended)
+      if (input.kind === 'signal' && input.signal.kind === tags.AgentExited) jobEnded(input.signal as AgentExited)
       if (ended) fencings = fencings.filter(one => one !== ended)
       for (const signal of signals) hear(signal)
       return undefined

@@ -2,6 +2,7 @@
  * What becomes of each signal that leaves the machines of a daemon. Its effect is either observed or named as not checked, and a test fails
  * for a signal that is in neither table. The names are the serialised ones.
  */
+import { tags } from '../../../../gen/tags.ts'
 import type { Stack } from '../../../../src/core/stack.ts'
 import type { Header } from '../../../../src/trace/format.ts'
 import type { Fault } from './rules.ts'
@@ -11,8 +12,8 @@ export const observedSignals: Readonly<Record<string, Fault['rule']>> = {
   AwaitSave: 'savedFirst',
   CheckStored: 'savedFirst',
   Execute: 'agentInput',
-  Run: 'agentCalled',
-  Shoot: 'agentCalled',
+  [tags.RunAgent]: 'agentCalled',
+  [tags.CallFenceAgent]: 'agentCalled',
   WriteCib: 'ticketWritten',
   CpgDeliver: 'delivered',
   ViewDeliver: 'delivered',
@@ -26,24 +27,24 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   'answers and membership events for clients': [
     'CpgAnswer', 'CpgConfchg', 'CpgTotemConfchg', 'ViewAnswer', 'ViewEvent', 'ViewDropped', 'ViewLeft', 'QuorumChanged',
     'QuorumReported', 'QuorumForwarded', 'NodeListChanged', 'ExpectedVotesChanged', 'Answered', 'Info', 'NoInfo',
-    'VotesReported', 'CfgAnswered', 'ShutdownProposed', 'ShutdownVetoed', 'Answer', 'FenceAnswer', 'AttributeUpdated',
+    'VotesReported', 'CfgAnswered', 'ShutdownProposed', 'ShutdownVetoed', tags.RequestAnswered, 'FenceAnswer', 'AttributeUpdated',
     'TicketStopped', 'Declined', 'HandedOver', 'RevokeCompleted', 'MembersUnsettled', 'MembersForced',
     'SatellitesSteered', 'Attached', 'Detached', 'Synchronized', 'MemberCalled', 'MemberAnswered',
   ],
   'exits, reloads and changes of peers or keys': [
-    'Released', 'MayExit', 'KillOrdered', 'ShutdownOrdered', 'ShutdownAnnounced', 'ShutdownEscalated', 'FencedAlive',
-    'Incompatible', 'TurnedAway', 'RingExhausted', 'Departing', 'ReloadOrdered', 'KeyChangeOrdered', 'PeersAre',
+    tags.ReadyToExit, 'MayExit', 'KillOrdered', 'ShutdownOrdered', 'ShutdownAnnounced', 'ShutdownEscalated', 'FencedAlive',
+    'Incompatible', 'TurnedAway', 'RingExhausted', 'Departing', 'ReloadOrdered', 'KeyChangeOrdered', tags.PeersChanged,
     'ContactsChanged', 'Leave', 'Release', 'Linked', 'Unlinked',
   ],
   'the watchdog device': [
     'ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved',
   ],
   'the choice of fence devices, and the end of a call that is no longer wanted': [
-    'Survey', 'CallRevoked', 'ConsentAsked', 'SelfFencing',
+    tags.QueryTopology, 'CallRevoked', 'ConsentAsked', 'SelfFencing',
   ],
   'what the runtime reads or computes for the machines': [
     'ReadClock', 'DateEvent', 'CheckSpace', 'CibWanted', 'CompareParameters', 'AbandonPlan', 'Planned', 'PayloadQueued',
-    'ReadCib', 'SurveyCluster', 'Prepare', 'Supplied',
+    'ReadCib', 'SurveyCluster', 'Prepare', tags.ParametersSupplied,
   ],
   'the files beside the state': [
     'SaveCib', 'FirstCib', 'RemoteStarted', 'StateSetAside', 'Superseded', 'Discarded', 'Loaded', 'Reconfigured',
@@ -53,13 +54,13 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'RunHandler', 'KillHandler',
   ],
   [reports]: [
-    'GatherEntered', 'DeliveriesStalled', 'Straggling', 'Regular', 'Transitional', 'Judged', 'Deferred', 'NoSpace',
+    'GatherEntered', 'DeliveriesStalled', 'Straggling', 'Regular', 'Transitional', tags.ExchangeDecided, 'Deferred', 'NoSpace',
     'NodesCorrected', 'Revised', 'Stale', 'Acknowledged', 'InForce', 'SwitchOnTimedOut', 'LeftSwitchedOff',
     'FencingPostponed', 'GraceExpired', 'ActivationRefused', 'RolesDropped', 'TicketHeldBack', 'PlansDiffer',
     'PlanFailed', 'SatelliteIdTaken', 'SatelliteLost', 'SatelliteLeft', 'Adopted', 'OlderParent', 'Orphaned',
     'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
-    'Announced', 'Obey', 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
-    'Deliver', 'RemoteRan', 'AttributesAre', 'FallbackBegun', 'Amend', 'RosterIs', 'LeaseExpired', 'Announce',
+    'Announced', tags.ApplyRequest, 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
+    'Deliver', tags.RemoteResult, tags.AttributesChanged, 'FallbackBegun', tags.AmendNodes, tags.RosterChanged, 'LeaseExpired', 'Announce',
     'Proceed', 'PromisesChanged', 'RemoteFound',
   ],
 }

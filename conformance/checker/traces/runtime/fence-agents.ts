@@ -1,10 +1,11 @@
 import { agentActionOf } from '../../../../gen/cluster/fence-devices.ts'
-import type { Shoot, Shot } from '../../../../gen/cluster/fencer.ts'
+import type { CallFenceAgent, FenceAgentResult } from '../../../../gen/cluster/fencer.ts'
+import { tags } from '../../../../gen/tags.ts'
 import type { Spawn } from '../../../../src/trace/observations.ts'
 import { fenceTasks } from './agents.ts'
 import type { Fault, RuleChecker, Tally } from './rules.ts'
 
-interface Call extends Pick<Shoot, 'device' | 'node' | 'name'> {
+interface Call extends Pick<CallFenceAgent, 'device' | 'node' | 'name'> {
   readonly task: string
   /** The exit code of each of its processes, once it has one. */
   readonly processes: Map<number, number | null | undefined>
@@ -33,7 +34,7 @@ export function fenceRules(hasUnknownCalls: boolean, tally: Tally): RuleChecker 
     }
   }
 
-  function ended({ device, node, done }: Shot): Fault | undefined {
+  function ended({ device, node, done }: FenceAgentResult): Fault | undefined {
     const at = calls.findIndex(one => one.device === device && one.node === node)
     const [call] = at < 0 ? [] : calls.splice(at, 1)
     if (!call && !hasUnknownCalls)
@@ -53,10 +54,13 @@ export function fenceRules(hasUnknownCalls: boolean, tally: Tally): RuleChecker 
       return one.kind === 'spawn' ? spawned(one) : undefined
     },
     took: ({ outside: { input }, signals }) => {
-      const fault = input.kind === 'signal' && input.signal.kind === 'Shot' ? ended(input.signal as Shot) : undefined
+      const fault =
+        input.kind === 'signal' && input.signal.kind === tags.FenceAgentResult
+          ? ended(input.signal as FenceAgentResult)
+          : undefined
       for (const signal of signals) {
-        if (signal.kind !== 'Shoot') continue
-        const { device, node, name, action } = signal as Shoot
+        if (signal.kind !== tags.CallFenceAgent) continue
+        const { device, node, name, action } = signal as CallFenceAgent
         calls.push({ device, node, name, task: agentActionOf(action), processes: new Map() })
       }
       return fault

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { tags } from '../../../../gen/tags.ts'
 import { Votequorum } from '../../../../gen/votequorum/votequorum.ts'
 import { List, rec, setOf } from '../../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../../src/formats/corosync-conf.ts'
@@ -26,7 +27,7 @@ function faultOf(rulesAt, steps) {
 }
 
 const job = { name: 'web', number: null, task: 'start', interval: 0, timeout: 3000 }
-const runs = { signals: [{ kind: 'Run', job }] }
+const runs = { signals: [{ kind: tags.RunAgent, job }] }
 const agent = {
   kind: 'spawn',
   process: 0,
@@ -40,7 +41,7 @@ const agent = {
 const starts = (configured, more = {}) => ({
   seen: [{ ...agent, configured: { deviations: [], ...configured }, ...more }],
 })
-const shoot = { kind: 'Shoot', device: 'power', node: 2, name: 'beta', action: 'reboot', timeout: 60_000 }
+const shoot = { kind: tags.CallFenceAgent, device: 'power', node: 2, name: 'beta', action: 'reboot', timeout: 60_000 }
 const shoots = { signals: [{ kind: 'Planned', cluster: { source: '' } }, shoot] }
 const fences = (time, limit, timeout = 0) => ({
   time,
@@ -74,9 +75,9 @@ test.each([
 
 test('calls that were not compared with the CIB, or that failed without a process, are named', () => {
   const omissions = noOmissions()
-  const fails = name => ({ signal: { kind: 'Ended', job: { ...job, name }, ending: { status: 4 } } })
-  const other = { signals: [{ kind: 'Run', job: { ...job, name: 'db' } }] }
-  const shot = { signal: { kind: 'Shot', device: 'power', node: 2, done: false } }
+  const fails = name => ({ signal: { kind: tags.AgentExited, job: { ...job, name }, ending: { status: 4 } } })
+  const other = { signals: [{ kind: tags.RunAgent, job: { ...job, name: 'db' } }] }
+  const shot = { signal: { kind: tags.FenceAgentResult, device: 'power', node: 2, done: false } }
   faultOf(
     now => configuredCallRules(now, omissions),
     [runs, { seen: [agent] }, fails('web'), other, fails('db'), shoots, shot],

@@ -1,7 +1,8 @@
 import type { ControllerState } from '../../../../gen/cluster/controller.ts'
-import type { Announced, Cluster, Finished, Run } from '../../../../gen/cluster/messages.ts'
+import type { Announced, Cluster, Finished, RunAgent } from '../../../../gen/cluster/messages.ts'
 import { mayIsolate } from '../../../../gen/cluster/models/evidence.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import { tags } from '../../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../../src/core/machine.ts'
 import type { Rejection } from '../judgement.ts'
 import { rejectionOf } from '../rejection.ts'
@@ -67,8 +68,8 @@ export class Activity {
   }
 
   #hear(signal: Named, own: NodeActivity, next: Located): void {
-    if (signal.kind === 'Run') {
-      const { job } = signal as Run
+    if (signal.kind === tags.RunAgent) {
+      const { job } = signal as RunAgent
       own.calls.set(callOf(job), { job, time: next.event.time, paused: own.paused })
     }
     if (signal.kind === 'Finished') this.#finished(signal as Finished, own, next)

@@ -1,5 +1,6 @@
 import type { Cib } from '../../../../gen/policy/cib.ts'
 import { promoted as promotedRole, unpromoted } from '../../../../gen/policy/state.ts'
+import { tags } from '../../../../gen/tags.ts'
 
 /** A role of a primitive that a site must end when it loses one of these tickets. */
 export interface Dependent {
@@ -22,7 +23,7 @@ export function dependentsIn(cib: Cib): Dependents {
 
 function read({ constraints, resources }: Cib): Dependents {
   const needs = constraints.items
-    .flatMap(one => (one.kind === 'Needs' ? [one._1] : []))
+    .flatMap(one => (one.kind === tags.RscTicket ? [one._1] : []))
     .filter(one => one.loss !== 'freeze' && one.role !== unpromoted)
   const dependents = new Map<string, Dependent[]>()
   for (const [index, { name, sort }] of needs.length > 0 ? resources.items.entries() : []) {

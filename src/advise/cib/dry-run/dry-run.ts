@@ -4,13 +4,14 @@ import { withSafeMigrationsByDigest } from '../../../../gen/cluster/migration.ts
 import { nodeHistoryOf } from '../../../../gen/cluster/outcomes.ts'
 import { asFenced } from '../../../../gen/cluster/peers.ts'
 import { cleanupEndsLock } from '../../../../gen/cluster/shutdown-locks.ts'
-import type { Deed } from '../../../../gen/cluster/steps.ts'
+import type { StepCommand } from '../../../../gen/cluster/steps.ts'
 import type { Cib } from '../../../../gen/policy/cib.ts'
 import { lacksFenceDevice, optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import { applyEvent, cleanUpResources } from '../../../../gen/survival/faults.ts'
-import { type Scene, violationsIn } from '../../../../gen/survival/properties.ts'
+import { type ReactionResult, violationsIn } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
-import { members, type Situation } from '../../../../gen/survival/situation.ts'
+import { type ClusterState, members } from '../../../../gen/survival/situation.ts'
+import { tags } from '../../../../gen/tags.ts'
 import { List, rec, same, setOf } from '../../../core/value.ts'
 import { nothingForcesRestart, outdatedDigest } from '../../../formats/cib/digest.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
@@ -102,14 +103,16 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
   return {
     interim,
     fenced: [
-      ...new Set(deeds.flatMap(one => (one.kind === 'Fences' && one.action !== 'on' ? subject.node(one.host) : []))),
+      ...new Set(
+        deeds.flatMap(one => (one.kind === tags.FenceNode && one.action !== 'on' ? subject.node(one.host) : [])),
+      ),
     ],
     changes: changesOf(present, resources, deeds, subject).filter(one => !kept.includes(one.resource)),
     warnings: [
       ...(hasPendingAction(live)
         ? ['Actions are in progress, so this may be wrong. Wait with: muster resource status --wait']
         : []),
-      ...warningsOf(after).filter(one => !known.includes(one) || scene.finish.kind !== 'Rests'),
+      ...warningsOf(after).filter(one => !known.includes(one) || scene.finish.kind !== tags.BecomesQuiescent),
       ...interim.map(
         one => `${one.resource} would be ${one.promoted ? 'promoted' : 'started'} on ${one.node} for a moment.`,
       ),
@@ -210,7 +213,12 @@ function withTransient(root: Element, { transient }: Proposal): Element {
 }
 
 /** `reaction` is the part of `scene` that follows without another event. `former` is the configuration that `root` replaces. */
-function settled(root: Element, proposal: Proposal, now: number, former?: Cib): Settled & { readonly reaction: Scene } {
+function settled(
+  root: Element,
+  proposal: Proposal,
+  now: number,
+  former?: Cib,
+): Settled & { readonly reaction: ReactionResult } {
   const subject = new Subject(documentOf(root, now))
   const scope = scopeOf(subject.document, subject.input)
   const reactor = new Reactor(scope.site, newTally())
@@ -219,11 +227,12 @@ function settled(root: Element, proposal: Proposal, now: number, former?: Cib): 
     proposal.interim && new Reactor(scope.site, newTally()).settle(reconfigured(scope, proposal.interim).start)
   const plain = interim ? reconfigured({ ...scope, start: interim.at }, root).start : startOf(scope, proposal)
   const deletions = former && deletionsBetween(former, plain.cib, setOf([]))
-  const start: Situation = deletions ? rec({ ...plain, cib: withDeletions(plain.cib, deletions) }) : plain
-  const following = (earlier: Scene | undefined, last: Scene): Scene =>
+  const start: ClusterState = deletions ? rec({ ...plain, cib: withDeletions(plain.cib, deletions) }) : plain
+  const following = (earlier: ReactionResult | undefined, last: ReactionResult): ReactionResult =>
     rec({ ...last, done: new List([...(earlier?.done ?? []), ...last.done]) })
   const reaction = following(interim, cleansNothing(scope, proposal) ? reactor.rest(start) : reactor.react(start))
-  const scene = reaction.finish.kind === 'Rests' ? following(reaction, reactor.settle(reaction.at)) : reaction
+  const scene =
+    reaction.finish.kind === tags.BecomesQuiescent ? following(reaction, reactor.settle(reaction.at)) : reaction
   return { subject, reactor, scene, reaction, scope: { ...scope, start: scene.at } }
 }
 
@@ -237,7 +246,7 @@ function cleansNothing({ start }: Scope, { cleanup }: Proposal): boolean {
     .every(history => same(history, afterCleanup(history, request, setOf(cleanup.resources))))
 }
 
-function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Proposal): Situation {
+function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Proposal): ClusterState {
   const { cib } = start
   const host = cib.nodes.items.findIndex(one => one.name === fence)
   if (members(cib).has(host))
@@ -256,12 +265,12 @@ function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Prop
 function changesOf(
   before: Placements,
   after: Placements,
-  deeds: readonly Deed[],
+  deeds: readonly StepCommand[],
   subject: Subject,
 ): readonly PlacementChange[] {
   const ran = grouped(
     deeds.flatMap(one =>
-      one.kind === 'Runs'
+      one.kind === tags.RunOperation
         ? [[`${one.job.task.replace('-agent', '')} ${one.job.name}`, subject.node(one.host)] as const]
         : [],
     ),
@@ -287,7 +296,7 @@ function changesOf(
   const wasActive = (resource: string): boolean =>
     ran.has(`stop ${resource}`) ||
     (after[resource]?.on ?? []).some(node => !ran.get(`start ${resource}`)?.includes(node))
-  const named = [...Object.keys(after), ...deeds.flatMap(one => (one.kind === 'Runs' ? one.job.name : []))]
+  const named = [...Object.keys(after), ...deeds.flatMap(one => (one.kind === tags.RunOperation ? one.job.name : []))]
   const orphans = new Set(named.filter(resource => !Object.hasOwn(before, resource) && wasActive(resource)))
   const actionsOf = (resource: string): PlacementChange[] =>
     (['Demote', 'Stop', 'Start', 'Promote'] as const).flatMap(what => {
@@ -324,9 +333,9 @@ function changesOf(
   ]
 }
 
-function interimRoles(after: Placements, deeds: readonly Deed[], subject: Subject): InterimRole[] {
+function interimRoles(after: Placements, deeds: readonly StepCommand[], subject: Subject): InterimRole[] {
   return deeds.flatMap(one => {
-    if (one.kind !== 'Runs' || (one.job.task !== 'start' && one.job.task !== 'promote')) return []
+    if (one.kind !== tags.RunOperation || (one.job.task !== 'start' && one.job.task !== 'promote')) return []
     const [resource, node, promoted] = [one.job.name, subject.node(one.host), one.job.task === 'promote']
     const lasting = after[resource]?.[promoted ? 'promoted' : 'on']?.includes(node)
     return lasting || !Object.hasOwn(after, resource) ? [] : { resource, node, promoted }
@@ -336,7 +345,9 @@ function interimRoles(after: Placements, deeds: readonly Deed[], subject: Subjec
 /** The resources on which one of these operations would run. */
 function resourcesWith({ scene }: Settled, tasks: readonly string[]): ReadonlySet<string> {
   return new Set(
-    scene.done.items.flatMap(one => (one.kind === 'Runs' && tasks.includes(one.job.task) ? one.job.name : [])),
+    scene.done.items.flatMap(one =>
+      one.kind === tags.RunOperation && tasks.includes(one.job.task) ? one.job.name : [],
+    ),
   )
 }
 

@@ -1,5 +1,6 @@
 import { type Event, faultsAt } from '../../../../gen/survival/faults.ts'
-import type { Scene } from '../../../../gen/survival/properties.ts'
+import type { ReactionResult } from '../../../../gen/survival/properties.ts'
+import { tags } from '../../../../gen/tags.ts'
 import { setOf } from '../../../core/value.ts'
 import { eventText } from '../event-text.ts'
 import { partsOf } from '../search/parts.ts'
@@ -12,7 +13,7 @@ export interface Settled {
   readonly subject: Subject
   readonly scope: Scope
   readonly reactor: Reactor
-  readonly scene: Scene
+  readonly scene: ReactionResult
 }
 
 /** The damage done by a fault. Each list names resources, except `unfenced`, which names the nodes that cannot be fenced. */
@@ -30,8 +31,8 @@ export interface Exposure {
 export function exposureOf(before: Settled, after: Settled, over: () => boolean): Exposure {
   const faults: (Harm & { fault: string })[] = []
   let faultsTried = 0
-  if (after.scene.finish.kind !== 'Rests') return { faults, faultsTried, complete: false }
-  const earlier = before.scene.finish.kind === 'Rests' ? faultsOf(before) : []
+  if (after.scene.finish.kind !== tags.BecomesQuiescent) return { faults, faultsTried, complete: false }
+  const earlier = before.scene.finish.kind === tags.BecomesQuiescent ? faultsOf(before) : []
   for (const [cluster, event] of trialsOf(after)) {
     if (over()) return { faults, faultsTried, complete: false }
     faultsTried++

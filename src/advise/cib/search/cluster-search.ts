@@ -1,6 +1,6 @@
 import type { Cib } from '../../../../gen/policy/cib.ts'
 import { asRecorded, bringAllUp, withPromotionScores } from '../../../../gen/survival/faults.ts'
-import { multipleActive, type Scene } from '../../../../gen/survival/properties.ts'
+import { multipleActive, type ReactionResult } from '../../../../gen/survival/properties.ts'
 import type { Voting } from '../../../../gen/survival/quorum.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members } from '../../../../gen/survival/situation.ts'
@@ -33,11 +33,11 @@ export interface Surroundings {
 export interface SearchResults {
   readonly whole: Scope
   /** If the CIB has a status, the scene that follows from it without any fault. */
-  readonly recorded: { readonly scope: Scope; readonly scene: Scene } | undefined
+  readonly recorded: { readonly scope: Scope; readonly scene: ReactionResult } | undefined
   /** The idle cluster with all nodes up. */
-  readonly start: Scene
+  readonly start: ReactionResult
   /** The scene after the loss of each node. */
-  readonly losses: ReadonlyMap<number, Scene>
+  readonly losses: ReadonlyMap<number, ReactionResult>
   /** A shortest counterexample for each violation. */
   readonly sightings: readonly Counterexample[]
   readonly reduced: boolean
@@ -78,7 +78,7 @@ export async function searchCluster(
     : []
   const isLong = bounds.faults > 0 && effortOf(start, 1) > earlyReportEffort
   onPhase('the loss of each node')
-  const losses = isLong ? await search.losses() : new Map<number, Scene>()
+  const losses = isLong ? await search.losses() : new Map<number, ReactionResult>()
   const known = { whole, start, losses, recorded: recorded && { scope: given, scene: recorded.start } }
   if (isLong) early?.({ ...known, sightings: [...search.sightings.values()] })
   const onVisit = ({ scene, events: [first, second] }: Visit) => {
@@ -112,13 +112,13 @@ function permanentlyScoredIn({ nodes }: Cib): SortedSet<string> {
 }
 
 /** Estimates the effort of a search, assuming three possible faults for each node and each running instance. */
-function effortOf({ at, survey }: Scene, faults: number): number {
+function effortOf({ at, survey }: ReactionResult, faults: number): number {
   const faultTargets = survey.services.values.reduce((sum, one) => sum + one.hosts.size, at.cib.nodes.size)
   return sizeOf(at.cib) * (3 * faultTargets) ** faults
 }
 
 /** Whether a resource restarts because a clone failed. This violation does not require a search of each equivalent part. */
-function restartsWithClone({ violation, events }: Counterexample, { survey: { services } }: Scene): boolean {
+function restartsWithClone({ violation, events }: Counterexample, { survey: { services } }: ReactionResult): boolean {
   const last = events.at(-1)
   if (violation.kind !== 'Restarted' || last?.kind !== 'Fails') return false
   return services.get(last.name)?.cloned === true && services.get(violation.name)?.cloned === false

@@ -1,5 +1,6 @@
 import { type Event, faultsAt, repairsAt } from '../../../../gen/survival/faults.ts'
-import { type Scene, type Violation, violationsIn } from '../../../../gen/survival/properties.ts'
+import { type ReactionResult, type Violation, violationsIn } from '../../../../gen/survival/properties.ts'
+import { tags } from '../../../../gen/tags.ts'
 import { same, setOf } from '../../../core/value.ts'
 import { type Counterexample, counterexampleOf, keepShortest } from './counterexamples.ts'
 import { Reactor, type Tally } from './reactor.ts'
@@ -14,14 +15,14 @@ export interface Run {
 }
 
 export interface Visit {
-  readonly scene: Scene
+  readonly scene: ReactionResult
   readonly events: readonly Event[]
 }
 
 /** A breadth-first search of one scope, by number of faults. A repair is an event that does not count as a fault. */
 export class Search {
   readonly sightings = new Map<string, Counterexample>()
-  readonly start: Scene
+  readonly start: ReactionResult
   readonly #scope: Scope
   readonly #run: Run
   readonly #reactor: Reactor
@@ -61,9 +62,9 @@ export class Search {
   }
 
   /** The scenes after the loss of each node, as far as the limit allows. Their plans stay cached for `explore`. */
-  async losses(): Promise<Map<number, Scene>> {
+  async losses(): Promise<Map<number, ReactionResult>> {
     const { at, survey } = this.start
-    const scenes = new Map<number, Scene>()
+    const scenes = new Map<number, ReactionResult>()
     for (const event of faultsAt(at, survey, setOf(at.cib.nodes.items.keys()), setOf([]), setOf([]))) {
       if (event.kind !== 'NodeLost' || (await this.#run.over())) continue
       const { scene, violations } = this.#reactor.step(this.start, this.start, event)
@@ -74,7 +75,7 @@ export class Search {
   }
 
   /** Replays a schedule. Returns `undefined` if one of its events is not enabled. */
-  replay(events: readonly Event[]): Scene | undefined {
+  replay(events: readonly Event[]): ReactionResult | undefined {
     const hosts = setOf(this.start.at.cib.nodes.items.keys())
     let visit: Visit = { scene: this.start, events: [] }
     for (const event of events) {
@@ -89,7 +90,7 @@ export class Search {
     return visit.scene
   }
 
-  #faults(scene: Scene, symmetry: NodeSymmetry): readonly Event[] {
+  #faults(scene: ReactionResult, symmetry: NodeSymmetry): readonly Event[] {
     const { failing, devices, tries } = this.#scope
     const all = faultsAt(scene.at, scene.survey, symmetry.hosts(scene), failing, devices).items
     return tries === 'losses' ? all.filter(one => one.kind === 'NodeLost') : all
@@ -119,5 +120,5 @@ export class Search {
 
 /** Whether to expand a scene. A cluster that waits for fencing, or that loops after a fault, needs an operator. */
 function isExpandable({ scene: { finish }, events }: Visit): boolean {
-  return finish.kind === 'Rests' || (finish.kind === 'Loops' && events.length === 0)
+  return finish.kind === tags.BecomesQuiescent || (finish.kind === 'Loops' && events.length === 0)
 }

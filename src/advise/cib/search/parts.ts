@@ -2,6 +2,7 @@ import type { Cib, Constraint, ResourceEntry } from '../../../../gen/policy/cib.
 import { oppositesIn } from '../../../../gen/policy/constraints/unowned.ts'
 import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import { emptyContext, merged, utilizationOf } from '../../../../gen/policy/values.ts'
+import { tags } from '../../../../gen/tags.ts'
 import { setOf } from '../../../core/value.ts'
 import { withSection } from '../../../policy/edits/tree.ts'
 import { edgesOf, reachable, undirected } from '../graph.ts'
@@ -92,7 +93,7 @@ function linksToBases({ resources: { items: entries }, constraints }: Cib): read
 
 /** The dependent resource, then the one that it depends on. */
 function endsOf({ kind, _1: one }: Constraint): Link[] {
-  if (kind === 'Together') return [[one.dependent.resource, one.primary.resource]]
-  if (kind === 'Ordered') return [[one.next, one.first]]
-  return kind === 'OrderedAmong' ? [[one.order.next, one.order.first]] : []
+  if (kind === tags.RscColocation) return [[one.dependent.resource, one.primary.resource]]
+  if (kind === tags.RscOrder) return [[one.next, one.first]]
+  return kind === tags.RscSetOrder ? [[one.order.next, one.order.first]] : []
 }

@@ -1,18 +1,25 @@
 import { hash } from 'node:crypto'
 import type { Cib, NodeEntry } from '../../../../gen/policy/cib.ts'
 import { predictTransition } from '../../../../gen/survival/dry-run.ts'
-import { applyEvent, type Event, isolatedView, type Site_ } from '../../../../gen/survival/faults.ts'
+import { applyEvent, type Event, type FixedSetup, isolatedView } from '../../../../gen/survival/faults.ts'
 import {
   disturbances,
-  type Finish,
   mayKeepRunning,
-  type Scene,
+  type ReactionEnd,
+  type ReactionResult,
   splitViolations,
   type Violation,
   violationsIn,
 } from '../../../../gen/survival/properties.ts'
-import { executePlan, maxTransitions, type Plan, planOf, type Round } from '../../../../gen/survival/reaction.ts'
-import type { Situation } from '../../../../gen/survival/situation.ts'
+import {
+  executePlan,
+  maxTransitions,
+  type Plan,
+  planOf,
+  type TransitionResult,
+} from '../../../../gen/survival/reaction.ts'
+import type { ClusterState } from '../../../../gen/survival/situation.ts'
+import { tags } from '../../../../gen/tags.ts'
 import { List, rec, setOf } from '../../../core/value.ts'
 
 /** Counts the work of all reactors of one check. */
@@ -37,17 +44,21 @@ const maxCacheSize = 500_000
 /** Simulates how a cluster with one configuration reacts until it is idle. The scheduler's plans are cached by status. */
 export class Reactor {
   readonly #plans = new Map<string, Plan>()
-  readonly #site: Site_
+  readonly #site: FixedSetup
   readonly #tally: Tally
   #cacheSize = 0
 
-  constructor(site: Site_, tally: Tally) {
+  constructor(site: FixedSetup, tally: Tally) {
     this.#site = site
     this.#tally = tally
   }
 
   /** Applies an event, and returns the resulting scene with its violations. */
-  step(start: Scene, was: Scene, event: Event): { readonly scene: Scene; readonly violations: readonly Violation[] } {
+  step(
+    start: ReactionResult,
+    was: ReactionResult,
+    event: Event,
+  ): { readonly scene: ReactionResult; readonly violations: readonly Violation[] } {
     const { fencer } = this.#site
     const afterEvent = applyEvent(was.at, was.survey, this.#site, event)
     const scene = this.settle(afterEvent)
@@ -60,23 +71,23 @@ export class Reactor {
   }
 
   /** Executes transitions until one is empty, a CIB repeats, or `maxTransitions` is reached. */
-  settle(from: Situation): Scene {
+  settle(from: ClusterState): ReactionResult {
     return this.#run(from, false)
   }
 
   /** The same with the plans of Muster's controller, and only for as long as that continues by itself. */
-  react(from: Situation): Scene {
+  react(from: ClusterState): ReactionResult {
     return this.#run(from, true)
   }
 
   /** The scene in which no transition is computed. */
-  rest(at: Situation): Scene {
+  rest(at: ClusterState): ReactionResult {
     return rec({ at, survey: this.plan(at.cib).survey, finish: rests, done: actionsOf([]) })
   }
 
-  #run(from: Situation, asController: boolean): Scene {
+  #run(from: ClusterState, asController: boolean): ReactionResult {
     const keys: string[] = []
-    const rounds: Round[] = []
+    const rounds: TransitionResult[] = []
     for (let at = from; ; ) {
       const key = keyOf(at.cib)
       const predicted = asController ? predictTransition(at, this.#site.fencer) : undefined
@@ -117,15 +128,15 @@ export function sizeOf({ nodes, resources }: Cib): number {
   return nodes.size * resources.size
 }
 
-const rests: Finish = rec({ kind: 'Rests' as const })
+const rests: ReactionEnd = rec({ kind: tags.BecomesQuiescent })
 
-function actionsOf(rounds: readonly Round[]): Round['done'] {
+function actionsOf(rounds: readonly TransitionResult[]): TransitionResult['done'] {
   return new List(rounds.flatMap(one => one.done.items))
 }
 
-function finishOf(cycle: readonly Round[]): Finish {
+function finishOf(cycle: readonly TransitionResult[]): ReactionEnd {
   const unanswered = setOf(cycle.flatMap(one => one.unanswered.items))
-  if (unanswered.size > 0) return rec({ kind: 'Waits' as const, unanswered })
+  if (unanswered.size > 0) return rec({ kind: tags.AwaitsFencing, unanswered })
   return rec({ kind: 'Loops' as const, again: actionsOf(cycle), failed: setOf(cycle.flatMap(one => one.failed.items)) })
 }
 

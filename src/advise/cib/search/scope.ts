@@ -1,5 +1,5 @@
-import { type Site_, withConfiguration } from '../../../../gen/survival/faults.ts'
-import type { Situation } from '../../../../gen/survival/situation.ts'
+import { type FixedSetup, withConfiguration } from '../../../../gen/survival/faults.ts'
+import type { ClusterState } from '../../../../gen/survival/situation.ts'
 import type { SortedSet } from '../../../core/value.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { inputOf } from '../../../policy/input.ts'
@@ -7,8 +7,8 @@ import { inputOf } from '../../../policy/input.ts'
 /** The subject of one search: a whole cluster, or some of its resources. */
 export interface Scope {
   readonly root: Element
-  readonly site: Site_
-  readonly start: Situation
+  readonly site: FixedSetup
+  readonly start: ClusterState
   /** The resources that may fail, and the fence devices that may stop answering. */
   readonly failing: SortedSet<string>
   readonly devices: SortedSet<string>

@@ -1,8 +1,8 @@
 import { applicable, usersOf } from '../../../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { schedule } from '../../../../gen/policy/scheduler.ts'
-import { type Block, emptyContext, merged, type Rule } from '../../../../gen/policy/values.ts'
-import type { Site_ } from '../../../../gen/survival/faults.ts'
+import { emptyContext, merged, type NameValueSet, type Rule } from '../../../../gen/policy/values.ts'
+import type { FixedSetup } from '../../../../gen/survival/faults.ts'
 import type { Device } from '../../../../gen/survival/fencer.ts'
 import { List, mapOf, rec } from '../../../core/value.ts'
 import { readMs, readNumber } from '../../../formats/cib/data-types.ts'
@@ -18,7 +18,7 @@ import { matchingLevels } from '../../../policy/topology.ts'
 type Texts = ReadonlyMap<string, string>
 
 /** Extracts the parts of a CIB that the scheduler does not read: how nodes are fenced, and which attributes agents set. */
-export function siteOf(document: Document, input: PolicyInput): Site_ {
+export function siteOf(document: Document, input: PolicyInput): FixedSetup {
   const find = parametersIn(document, input.resources, mapOf<string, never>([]))
   const parameters = (name: string): Texts => find(name)?.parameters ?? new Map()
   const options = merged(input.cib.settings, emptyContext)
@@ -38,7 +38,7 @@ export function siteOf(document: Document, input: PolicyInput): Site_ {
 }
 
 /** The attribute of a ping resource that reaches all its hosts. */
-function pingAttribute(params: Texts): Block {
+function pingAttribute(params: Texts): NameValueSet {
   const hosts = (params.get('host_list') ?? '').trim().split(/\s+/).length
   const value = hosts * (readNumber(params.get('multiplier') ?? '') ?? 1)
   const rule = rec({ kind: 'Known', holds: true }) as Rule

@@ -1,7 +1,8 @@
 import { schedule } from '../../../../gen/policy/scheduler.ts'
 import { utilizationOf } from '../../../../gen/policy/values.ts'
 import { confirms } from '../../../../gen/survival/fencer.ts'
-import type { Scene } from '../../../../gen/survival/properties.ts'
+import type { ReactionResult } from '../../../../gen/survival/properties.ts'
+import { tags } from '../../../../gen/tags.ts'
 import { key, rec, type SortedSet, setOf } from '../../../core/value.ts'
 import { digest } from './reactor.ts'
 import type { Scope } from './scope.ts'
@@ -9,8 +10,8 @@ import type { Scope } from './scope.ts'
 /** The symmetry reduction: which nodes and which scenes a search treats as equivalent. */
 export interface NodeSymmetry {
   /** One representative of each class of equivalent nodes. */
-  readonly hosts: (scene: Scene) => SortedSet<number>
-  readonly key: (scene: Scene) => string
+  readonly hosts: (scene: ReactionResult) => SortedSet<number>
+  readonly key: (scene: ReactionResult) => string
 }
 
 /**
@@ -20,8 +21,9 @@ export interface NodeSymmetry {
 export function nodeSymmetryOf(scope: Scope): NodeSymmetry {
   const classes = scope.tries === 'unlike' ? nodeClasses(scope) : scope.start.cib.nodes.items.map(one => one.name)
   // Nodes that cannot be fenced stay distinct, so that the report names each of them.
-  const isExposed = ({ at }: Scene, host: number) => at.silent.size > 0 && !confirms(scope.site.fencer, at, host)
-  const signatures = (scene: Scene) =>
+  const isExposed = ({ at }: ReactionResult, host: number) =>
+    at.silent.size > 0 && !confirms(scope.site.fencer, at, host)
+  const signatures = (scene: ReactionResult) =>
     classes.map((kind, host) => `${kind} ${stateOf(scene, host)} ${isExposed(scene, host) && host}`)
   return {
     hosts: scene => setOf(signatures(scene).map((one, _, all) => all.indexOf(one))),
@@ -45,13 +47,13 @@ export function nodeSymmetryOf(scope: Scope): NodeSymmetry {
 }
 
 /** A digest that is equal for parts that differ only in the names of resources and constraints, or by exchanging equivalent nodes. */
-export function shapeOf(scope: Scope, start: Scene): string {
+export function shapeOf(scope: Scope, start: ReactionResult): string {
   const { resources, constraints } = scope.start.cib
   const unnamed = (one: object) => key(rec({ ...one, name: '' }))
   const entries = resources.items.map(one => [unnamed(one), scope.failing.has(one.name), scope.devices.has(one.name)])
   // The node classes already cover the per-node scores of location constraints.
   const constraintKeys = constraints.items.map(one =>
-    one.kind === 'Places'
+    one.kind === tags.RscLocation
       ? [one._1.resource, one._1.role, one._1.score, one._1.discovery]
       : [one.kind, unnamed(one._1)],
   )
@@ -81,7 +83,7 @@ function nodeClasses({ start, site }: Scope): readonly string[] {
   )
 }
 
-function stateOf({ at, survey: { services, available } }: Scene, host: number): string {
+function stateOf({ at, survey: { services, available } }: ReactionResult, host: number): string {
   const { failures = [], promotions = [] } = at.cib.nodes.at(host) ?? {}
   return [
     [available, at.away, at.standby, at.maintenance].map(one => Number(one.has(host))),

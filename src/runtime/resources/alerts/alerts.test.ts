@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Cluster } from '../../../../gen/cluster/messages.ts'
-import { type Ending, emptyHistory, withAgentResult } from '../../../../gen/cluster/outcomes.ts'
+import { type AgentResult, emptyHistory, withAgentResult } from '../../../../gen/cluster/outcomes.ts'
 import { asLost, asOnline } from '../../../../gen/cluster/peers.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { List, rec } from '../../../core/value.ts'
@@ -18,7 +18,7 @@ const read = (inside: string, path = '/agent') =>
     configurationOf(clusterIn(cib('', `<alerts><alert id="a" path="${path}">${inside}</alert></alerts>`)))
       ?.document as Document,
   )
-const stopped = rec({ status: 0, code: 7, at: 0 }) as Ending
+const stopped = rec({ status: 0, code: 7, at: 0 }) as AgentResult
 const monitor = job('web', 'monitor', { interval: 1_000 })
 const fenced = fencingEvent('beta', 'alpha', 'off', true)
 
@@ -96,8 +96,8 @@ test('an agent gets the variables and its own attributes, and its failures are l
 
 test('a failure on a satellite between two sessions raises one alert, and a known result none', () => {
   const [node] = clusterIn(cib('')).cib.nodes.items as [NodeEntry]
-  const started = withAgentResult(emptyHistory, job('web', 'start'), rec({ ...stopped, code: 0 }) as Ending, true)
-  const failed = withAgentResult(started, monitor, rec({ ...stopped, at: 5 }) as Ending, true)
+  const started = withAgentResult(emptyHistory, job('web', 'start'), rec({ ...stopped, code: 0 }) as AgentResult, true)
+  const failed = withAgentResult(started, monitor, rec({ ...stopped, at: 5 }) as AgentResult, true)
   expect(unreportedEvents(asOnline(node, started), failed)).toMatchObject([{ rsc: 'web', task: 'monitor', rc: 7 }])
   expect(unreportedEvents(asOnline(node, failed), failed)).toEqual([])
 })

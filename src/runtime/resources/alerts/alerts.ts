@@ -1,15 +1,16 @@
 import type {
   Announce,
   Announced,
-  AttributesAre,
+  AttributesChanged,
   Cluster,
   RemoteFound,
-  RemoteRan,
-  Run,
+  RemoteResult,
+  RunAgent,
 } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import type { Prepare, RemoteNodesState } from '../../../../gen/cluster/remote-nodes.ts'
 import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
+import { tags } from '../../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { Listener } from '../../groups/listeners.ts'
@@ -57,10 +58,10 @@ export function alerting({ self, clock, cluster, satellites, document, send }: A
   const isParentOf = (node: NodeId): boolean => satellites()?.liaisons.get(node)?.parent === self
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
-    Run: signal => began.set(keyOf(self, (signal as Run).job), clock.now()),
+    [tags.RunAgent]: signal => began.set(keyOf(self, (signal as RunAgent).job), clock.now()),
     Announce: signal => {
       const { word } = signal as Announce
-      if (word.kind !== 'Ran') return
+      if (word.kind !== tags.OperationResult) return
       const took = Math.round(clock.now() - (began.get(keyOf(self, word.job)) ?? 0))
       raise(() => resourceEvents(nameIn(cluster(), self), word.job, word.ending, took))
     },
@@ -69,8 +70,8 @@ export function alerting({ self, clock, cluster, satellites, document, send }: A
       if (directive.kind === 'BeginJob') began.set(keyOf(satellite, directive.job), clock.now())
     },
     // The parent does not see the later runs of a recurring operation begin.
-    RemoteRan: signal => {
-      const { node, job, ending } = signal as RemoteRan
+    [tags.RemoteResult]: signal => {
+      const { node, job, ending } = signal as RemoteResult
       const took = Math.round(clock.now() - (began.get(keyOf(node, job)) ?? clock.now()))
       began.delete(keyOf(node, job))
       if (isParentOf(node)) raise(() => resourceEvents(nameIn(cluster(), node), job, ending, took))
@@ -87,10 +88,10 @@ export function alerting({ self, clock, cluster, satellites, document, send }: A
       // A delisted node leaves the CIB in the step that reports its fencing, so its name is taken from the previous CIB.
       raise(() => [fencingEvent(nameIn(seen ?? cluster(), word.node), nameIn(cluster(), from), action, word.done)])
     },
-    AttributesAre: signal => {
-      written = (signal as AttributesAre).written
+    [tags.AttributesChanged]: signal => {
+      written = (signal as AttributesChanged).written
     },
-    RosterIs: () => {
+    [tags.RosterChanged]: () => {
       // A satellite is between sessions after each new ring and each change of parameters. It is lost only after its grace period.
       const now = withEarlierState({ ...cluster(), written }, seen, satellites()?.awaited.items ?? [])
       raise(() => changeEvents(seen, now))

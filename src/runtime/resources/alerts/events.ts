@@ -1,6 +1,6 @@
 import type { AttributeValue } from '../../../../gen/cluster/attribute-values.ts'
-import type { AttributesAre, Cluster } from '../../../../gen/cluster/messages.ts'
-import { type Ending, isProbe, type Job, type Own } from '../../../../gen/cluster/outcomes.ts'
+import type { AttributesChanged, Cluster } from '../../../../gen/cluster/messages.ts'
+import { type AgentResult, isProbe, type Job, type NodeHistory } from '../../../../gen/cluster/outcomes.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { statusPending } from '../../../../gen/policy/ocf.ts'
 import { infinity } from '../../../../gen/policy/scores.ts'
@@ -26,7 +26,7 @@ const interruptions: Readonly<Record<number, string>> = {
 }
 
 /** A probe with the expected result raises no event. `took` is in milliseconds. */
-export function resourceEvents(node: string, job: Job, { status, code }: Ending, took: number): AlertEvent[] {
+export function resourceEvents(node: string, job: Job, { status, code }: AgentResult, took: number): AlertEvent[] {
   if ((isProbe(job) && code === job.expected) || job.task === 'compare') return []
   const desc = status === statuses.done ? (codeTexts[code] ?? 'degraded') : (interruptions[status] ?? 'error')
   const { task, interval, expected } = job
@@ -47,9 +47,9 @@ export function resourceEvents(node: string, job: Job, { status, code }: Ending,
 }
 
 /** The events of a satellite's operations that have ended between two sessions, and so appear only in its next report. */
-export function unreportedEvents(before: NodeEntry, { histories }: Own): AlertEvent[] {
+export function unreportedEvents(before: NodeEntry, { histories }: NodeHistory): AlertEvent[] {
   if (!isMember(before)) return []
-  const resultsIn = (all: Own['histories'] | undefined) =>
+  const resultsIn = (all: NodeHistory['histories'] | undefined) =>
     new Map(
       (all?.items ?? []).flatMap(({ outcomes, ...instance }) =>
         outcomes.items
@@ -62,7 +62,7 @@ export function unreportedEvents(before: NodeEntry, { histories }: Own): AlertEv
     )
   const known = resultsIn(before.peer?.histories)
   return [...resultsIn(histories)].flatMap(([key, one]) =>
-    known.has(key) ? [] : resourceEvents(before.name, one as unknown as Job, one as unknown as Ending, 0),
+    known.has(key) ? [] : resourceEvents(before.name, one as unknown as Job, one as unknown as AgentResult, 0),
   )
 }
 
@@ -71,7 +71,7 @@ export function fencingEvent(node: string, by: string, action: string, done: boo
   return { kind: 'fencing', node, task: 'st_notify_fence', rc: done ? 0 : 1, desc }
 }
 
-export type Observed = Cluster & { readonly written?: AttributesAre['written'] | undefined }
+export type Observed = Cluster & { readonly written?: AttributesChanged['written'] | undefined }
 
 /** Gives these nodes the entries that they had `before`. */
 export function withEarlierState(now: Observed, before: Observed | undefined, ids: readonly NodeId[]): Observed {

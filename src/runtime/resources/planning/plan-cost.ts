@@ -1,6 +1,7 @@
 import { coldStart, stepsPerMillisecond } from '../../../../gen/cluster/planner/workload.ts'
 import type { Cib, Constraint } from '../../../../gen/policy/cib.ts'
 import { unpackConfiguration } from '../../../../gen/policy/scheduler.ts'
+import { tags } from '../../../../gen/tags.ts'
 import { List, rec, same } from '../../../core/value.ts'
 import { chainsOf } from '../../../policy/chains.ts'
 import { grouped } from '../../../policy/lookup.ts'
@@ -77,7 +78,7 @@ function chainSteps(cib: Cib): number {
 /** What the cost of a plan depends on. */
 function shapeOf({ nodes, resources, constraints, settings, resourceDefaults }: Cib): List<unknown> {
   const others = constraints.items.filter(
-    one => one.kind !== 'DateRules' && (one.kind !== 'Places' || one._1.discovery !== 'always'),
+    one => one.kind !== 'DateRules' && (one.kind !== tags.RscLocation || one._1.discovery !== 'always'),
   )
   const locations = Math.floor((constraints.size - others.length) / locationsPerTrial)
   return List.of<unknown>(nodes.size, resources, settings, resourceDefaults, new List(others), locations)
@@ -95,8 +96,8 @@ function isNoLarger(cib: Cib, before: Cib): boolean {
 
 /** The id of the constraint from which a colocation or an order of two resources comes. */
 function relationName(one: Constraint): string[] {
-  if (one.kind === 'Together' || one.kind === 'Ordered') return [one._1.name]
-  return one.kind === 'OrderedAmong' ? [one._1.order.name] : []
+  if (one.kind === tags.RscColocation || one.kind === tags.RscOrder) return [one._1.name]
+  return one.kind === tags.RscSetOrder ? [one._1.order.name] : []
 }
 
 function causeOf(cib: Cib, limit: number): { readonly cause: string; readonly remedy: string } {

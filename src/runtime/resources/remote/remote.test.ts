@@ -6,6 +6,7 @@ import { asFenced, asLost, asOnline } from '../../../../gen/cluster/peers.ts'
 import { asLastReported, independentOf } from '../../../../gen/cluster/remote-grace.ts'
 import { runScheduler, type Step, stepsIn, stepsOf } from '../../../../gen/cluster/steps.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
+import { tags } from '../../../../gen/tags.ts'
 import { List, mapOf, rec, type SortedMap, setOf } from '../../../core/value.ts'
 import { encrypted } from '../../../trace/encrypted.ts'
 import { type Admission, clusterOf } from '../cluster.ts'
@@ -35,8 +36,8 @@ function deedsIn({ cib }: Cluster, steps: SortedMap<number, Step> = stepsOf(cib)
   const on = (host: number) => cib.nodes.at(host)?.name
   return [...steps]
     .flatMap(([, { deed }]) => {
-      if (deed.kind === 'Runs') return `${deed.job.task} ${deed.job.name} ${on(deed.host)}`
-      return deed.kind === 'Fences' ? `fence ${on(deed.host)}` : []
+      if (deed.kind === tags.RunOperation) return `${deed.job.task} ${deed.job.name} ${on(deed.host)}`
+      return deed.kind === tags.FenceNode ? `fence ${on(deed.host)}` : []
     })
     .sort()
 }

@@ -1,6 +1,7 @@
 import path from 'node:path'
-import type { Supplied } from '../../../../gen/cluster/remote-executor.ts'
+import type { ParametersSupplied } from '../../../../gen/cluster/remote-executor.ts'
 import { satelliteRefusal } from '../../../../gen/cluster/vetoes.ts'
+import { tags } from '../../../../gen/tags.ts'
 import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import type { Assembly, ServedHost } from '../../daemon/daemon.ts'
@@ -72,8 +73,8 @@ export function remoteService(
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     RemoteStarted: inherited.announce,
-    Supplied: signal => {
-      const { job, call } = signal as Supplied
+    [tags.ParametersSupplied]: signal => {
+      const { job, call } = signal as ParametersSupplied
       const supply = readSupply(call)
       if (supply) unreadable.delete(instanceOf(job))
       else unreadable.add(instanceOf(job))
@@ -81,7 +82,7 @@ export function remoteService(
       parentSettles = supply?.settles === true
       calls.set(job, { ...(supply ?? nothing), source: '', action: undefined, planned: true, first: true })
     },
-    Released: () => {
+    [tags.ReadyToExit]: () => {
       if (!released) onRelease()
       released = true
     },
@@ -97,7 +98,7 @@ export function remoteService(
       if (released) return undefined
       log('leaving', 'shutting down after the resources have stopped; a second SIGTERM exits at once')
       const gone = new Promise<void>(resolve => (onRelease = resolve))
-      sendSignal(rec({ kind: 'Resign' }))
+      sendSignal(rec({ kind: tags.ShutDownSatellite }))
       return Promise.race([gone, hurried])
     },
     close: async () => {

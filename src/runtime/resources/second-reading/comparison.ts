@@ -1,4 +1,4 @@
-import type { Shoot } from '../../../../gen/cluster/fencer.ts'
+import type { CallFenceAgent } from '../../../../gen/cluster/fencer.ts'
 import type { Configured } from '../../../trace/observations.ts'
 import type { ObservedAction } from '../agents/observed.ts'
 import type { Program } from '../agents/program.ts'
@@ -39,7 +39,7 @@ export function fenceDeviations(
   input: string,
   { type, parameters }: Definition,
   open: ReadonlySet<string>,
-  call: Shoot | undefined,
+  call: CallFenceAgent | undefined,
 ): string[] {
   const given = linesOf(input)
   const argument = parameters.get('pcmk_host_argument')
@@ -65,7 +65,7 @@ export function fenceTimes(
   input: string,
   { parameters, open }: Definition,
   { task }: ObservedAction,
-  { name }: Shoot,
+  { name }: CallFenceAgent,
 ): Omit<Configured, 'deviations'> {
   const time = (option: string, read = (text: string): string | undefined => text): number | undefined => {
     const text = open.has(option) ? undefined : read(parameters.get(option) ?? '0')

@@ -1,6 +1,7 @@
-import type { Shoot } from '../../../../gen/cluster/fencer.ts'
-import type { Cluster, Execute, Planned, Run } from '../../../../gen/cluster/messages.ts'
+import type { CallFenceAgent } from '../../../../gen/cluster/fencer.ts'
+import type { Cluster, Execute, Planned, RunAgent } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import { tags } from '../../../../gen/tags.ts'
 import type { Named } from '../../../core/machine.ts'
 import { key } from '../../../core/value.ts'
 import type { Configured } from '../../../trace/observations.ts'
@@ -35,7 +36,7 @@ export function expectedCalls(cluster: () => Cluster): ExpectedCalls {
   const [ordered, running] = [new Map<string, Expected>(), new Map<string, Expected>()]
   /** By instance, since this process has started it. */
   const started = new Map<string, readonly Found[]>()
-  const fencings = new Map<string, { readonly call: Shoot; readonly definitions: readonly Found[] }>()
+  const fencings = new Map<string, { readonly call: CallFenceAgent; readonly definitions: readonly Found[] }>()
   const delayed = new Map<string, Expected>()
 
   function lookUp(name: string, from: Cluster | undefined): Found {
@@ -56,7 +57,7 @@ export function expectedCalls(cluster: () => Cluster): ExpectedCalls {
     delayed.set(instance, expected)
   }
 
-  function run({ job }: Run): void {
+  function run({ job }: RunAgent): void {
     const [instance, own] = [instanceOf(job), ordered.get(key(job))]
     if (job.interval === 0) ordered.delete(key(job))
     const latest = [cluster(), ...(job.interval > 0 ? [planned] : [])].map(from => lookUp(job.name, from))
@@ -99,8 +100,8 @@ export function expectedCalls(cluster: () => Cluster): ExpectedCalls {
   const handlers: Readonly<Record<string, (signal: never) => void>> = {
     Planned: (signal: Planned) => (planned = signal.cluster),
     Execute: order,
-    Run: run,
-    Shoot: (call: Shoot) => {
+    [tags.RunAgent]: run,
+    [tags.CallFenceAgent]: (call: CallFenceAgent) => {
       // The call of an earlier ring may still wait for its delay.
       const name = `${call.device} ${call.name}`
       const earlier = fencings.get(name)?.definitions.slice(-1) ?? []

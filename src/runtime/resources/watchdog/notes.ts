@@ -1,10 +1,10 @@
-import { deadlineOf, fits, type Hindrance } from '../../../../gen/cluster/watchdog.ts'
+import { type DisabledReason, deadlineOf, fits } from '../../../../gen/cluster/watchdog.ts'
 import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { nameIn } from '../cluster.ts'
 import { machineState } from '../machines.ts'
 
-const hindrances: Readonly<Record<Hindrance, string>> = {
+const hindrances: Readonly<Record<DisabledReason, string>> = {
   NoTimeout: 'stonith-watchdog-timeout is not set',
   NoFencing: 'fencing is disabled',
   QuorumIgnored: 'no-quorum-policy is ignore',
