@@ -1,3 +1,4 @@
+import { noEvents } from '../../conformance/checker/traces/judgement.ts'
 import { listed } from '../core/lists.ts'
 import { diagnose } from '../diagnose/diagnosis.ts'
 import { lanesOf } from '../diagnose/report/lanes.ts'
@@ -50,7 +51,7 @@ export async function drawReplay(
   const replayed = await replayHistory({ recordings, named: options.named }, options, () => new Excerpt(options))
   if (typeof replayed === 'string') return replayed.replace(/^muster: /, '').trim()
   const notes = replayed.verdicts.flatMap(one => notesOf(one, replayed.followers.get(one.recording)))
-  if (replayed.followers.size === 0) return notes[0] ?? 'the traces have no event of that time'
+  if (replayed.followers.size === 0) return notes[0] ?? noEvents
   if (!options.recorded) for (const note of notes) warn(note)
   const texts: string[] = []
   for (const { format } of drawn)

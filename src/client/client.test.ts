@@ -207,9 +207,9 @@ describe('clients of process groups on three nodes', () => {
     await until(() => text.split('\n').length === 5)
     const answers = text.split('\n').slice(0, 4)
     expect(answers.map(line => JSON.parse(line))).toEqual([
-      { error: 'a message must be base64 with padding', offset: 23 },
-      { error: '"group" must be a name of 1 to 128 bytes', offset: 21 },
-      { error: 'invalid JSON', offset: 0 },
+      { error: 'a message must be base64 with padding', offset: 23, code: 'invalid' },
+      { error: '"group" must be a name of 1 to 128 bytes', offset: 21, code: 'invalid' },
+      { error: 'invalid JSON', offset: 0, code: 'invalid' },
       { result: 'NotExist', taken: 0 },
     ])
     socket.destroy()

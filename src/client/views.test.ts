@@ -327,14 +327,14 @@ describe('a group with views on three nodes', () => {
     await until(() => text.split('\n').length === lines.length + 1)
     const answers = text.trimEnd().split('\n')
     expect(answers.map(line => JSON.parse(line))).toEqual([
-      { error: '"group" must be a name of 1 to 114 bytes', offset: 26 },
-      { error: '"generation" must be an integer from 1 to 1099511627776', offset: 75 },
-      { error: '"remembers" must be a view: its lineage and its generation', offset: 43 },
-      { error: 'a message must be base64 with padding', offset: 28 },
-      { error: 'a node id must be an integer from 1 to 4294967295', offset: 25 },
-      { error: 'nothing is blocked here' },
+      { error: '"group" must be a name of 1 to 114 bytes', offset: 26, code: 'invalid' },
+      { error: '"generation" must be an integer from 1 to 1099511627776', offset: 75, code: 'invalid' },
+      { error: '"remembers" must be a view: its lineage and its generation', offset: 43, code: 'invalid' },
+      { error: 'a message must be base64 with padding', offset: 28, code: 'invalid' },
+      { error: 'a node id must be an integer from 1 to 4294967295', offset: 25, code: 'invalid' },
+      { error: 'nothing is blocked here', code: 'failed' },
       { result: 'NotExist' },
-      { error: '"group" may not begin with muster-views:', offset: 21 },
+      { error: '"group" may not begin with muster-views:', offset: 21, code: 'invalid' },
     ])
     socket.destroy()
     await a.client.send(bytes('still here'))

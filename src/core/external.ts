@@ -20,9 +20,12 @@ function providerOf(name: string) {
   return provided.get(name) ?? provided.get(name.replace(/^muster\//, ''))
 }
 
+/** The runtime error of an extern function without an implementation. */
+export const notProvided = 'this extern function is not implemented here'
+
 /** Calls an extern function. */
 export function external<T>(name: string, ...args: readonly unknown[]): T {
   const run = providerOf(name)
-  if (!run) throw new Breach(name, 'this extern function is not implemented here')
+  if (!run) throw new Breach(name, notProvided)
   return run(...(args as never[])) as T
 }

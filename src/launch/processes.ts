@@ -57,7 +57,7 @@ export async function answerOf(node: NodeProcess, request: Parameters<NodeProces
   try {
     return await node.ask(request)
   } catch (error) {
-    if (error instanceof Refusal && error.message !== 'the node is starting') throw error
+    if (error instanceof Refusal && error.code !== 'starting') throw error
     throw new Timeout(`node ${node.id} did not answer the request "${request.do}": ${(error as Error).message}`)
   }
 }

@@ -16,6 +16,9 @@ export type Judgement =
       readonly diagnostics: readonly Diagnostic[]
     } & Coverage)
 
+/** The reason for `undetermined` if the selected period is empty. */
+export const noEvents = 'the traces have no event of that time'
+
 /** The extent of the check. */
 export interface Coverage {
   /** The length of the longest accepted prefix of the merged order. */

@@ -16,6 +16,7 @@ import { record } from './history/recorded.ts'
 import type { Replayed } from './incarnation.ts'
 import { inputs } from './inputs.ts'
 import type { Coverage, Judgement } from './judgement.ts'
+import { noEvents } from './judgement.ts'
 import { Judges } from './judges.ts'
 import type { Laws } from './laws.ts'
 import type { Lessons } from './lessons.ts'
@@ -364,7 +365,7 @@ export class Pass {
     const own = this.#judges.own?.verdict(this.#coverage(), this.#since)
     if (this.#damage.length > 0 && own?.judgement !== 'rejected') return this.#undetermined([damaged], this.#damage)
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
-      return this.#undetermined(['the traces have no event of that time'], [])
+      return this.#undetermined([noEvents], [])
     if (own) return own
     const broken = this.#judges.broken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#coverage() }

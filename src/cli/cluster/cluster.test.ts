@@ -22,6 +22,6 @@ test('a missing answer is a timeout, and a refusal is not', async () => {
   const asked = (error: Error): Promise<unknown> =>
     answerOf({ id: 1, ask: () => Promise.reject(error) } as unknown as NodeProcess, { do: 'status' })
   await expect(asked(new Error('no answer in 5000 ms'))).rejects.toBeInstanceOf(Timeout)
-  await expect(asked(new Refusal('the node is starting'))).rejects.toBeInstanceOf(Timeout)
+  await expect(asked(new Refusal('the node is starting', 'starting'))).rejects.toBeInstanceOf(Timeout)
   await expect(asked(new Refusal('no such request'))).rejects.toBeInstanceOf(Refusal)
 })

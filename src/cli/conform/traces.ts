@@ -7,6 +7,7 @@ import { conformPlain } from '../../../conformance/checker/traces/plain/conform.
 import { type Mapping, parseMapping } from '../../../conformance/checker/traces/plain/mapping.ts'
 import { conformAcrossReleases } from '../../../conformance/checker/traces/releases.ts'
 import { chainsOf, firstHeaderOf } from '../../../conformance/checker/traces/segments.ts'
+import { notProvided } from '../../core/external.ts'
 import { isPlainTrace, isRecordedTrace } from '../../formats/input/detect.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
@@ -101,7 +102,7 @@ async function provideFrom(app: string, program: TProgram): Promise<string | und
 function unlessExtern(judgement: Judgement): Judgement {
   if (judgement.judgement !== 'rejected') return judgement
   const { rejection, ...rest } = judgement
-  if (!rejection.why.includes('this extern function is not implemented')) return judgement
+  if (!rejection.why.includes(notProvided)) return judgement
   const why = `${rejection.file}:${rejection.line}: ${rejection.why}; --app FILE provides extern functions`
   return { ...rest, judgement: 'undetermined', reasons: [why], diagnostics: [] }
 }

@@ -4,6 +4,7 @@ import { WrongRequest } from '../../policy/wrong-request.ts'
 import { type PlacementChange, placementLines } from '../../report/placement-changes.ts'
 import { failedOperationText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
+import type { ErrorCode } from '../../runtime/protocol/errors.ts'
 import { defaultWaitMs, quorumAdvice } from '../../runtime/protocol/operator-requests.ts'
 import type { Preview } from '../../runtime/resources/cib/editor.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
@@ -71,14 +72,15 @@ export class Misuse extends Error {}
  */
 export function cibChange(
   request: NodeRequest,
-  reword: (line: string) => string = withoutPosition,
+  reword: (line: string, code?: ErrorCode) => string = withoutPosition,
   checked?: 'checked',
 ): Change {
   async function send<T extends Pick<ChangeResult, 'warnings'>>(node: Ask, more: object): Promise<T> {
     const answer = await node<T>({ ...request, ...more }).catch((error: Error) => {
       if (wasDisconnected(error) && !('dryRun' in more)) throw new Unreachable(`${error.message}. ${disconnectAdvice}`)
       if (!(error instanceof Refusal)) throw error
-      throw new Refusal(error.message.split('\n').map(reword).join('\n'))
+      const lines = error.message.split('\n').map(line => reword(line, error.code))
+      throw new Refusal(lines.join('\n'), error.code)
     })
     for (const line of answer.warnings ?? [])
       if (!checked || withoutPosition(line) === line) process.stderr.write(`warning: ${reword(line)}\n`)
@@ -99,7 +101,7 @@ const disconnectAdvice =
 
 /** Whether the request was sent, but not answered. */
 export function wasDisconnected(error: unknown): boolean {
-  return error instanceof Unreachable && !error.message.includes(': connect ')
+  return error instanceof Unreachable && (error.cause as NodeJS.ErrnoException | undefined)?.syscall !== 'connect'
 }
 
 /** Puts the name of the file before a line and column. */

@@ -3,6 +3,7 @@ import { type Element, limits, readXml } from '../../formats/cib/xml.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { xmlTextIn } from '../../formats/input/xml-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
+import type { ErrorCode } from '../../runtime/protocol/errors.ts'
 import type { CibHistory } from '../../runtime/resources/cib/handlers.ts'
 import { type Ask, nodeAt } from '../shared/live.ts'
 import {
@@ -89,8 +90,8 @@ async function changeOf({
   message: summary,
 }: CibOptions): Promise<Change> {
   const advice = 'Export the CIB again and repeat your edit, or use --force'
-  const inFile = (file: string) => (line: string) =>
-    line.startsWith('stale version') ? `${line}. ${advice}` : positionedIn(file)(line)
+  const inFile = (file: string) => (line: string, code?: ErrorCode) =>
+    code === 'stale' ? `${line}. ${advice}` : positionedIn(file)(line)
   const common = { summary, checkAgents: !force }
   if (patch !== undefined)
     return cibChange({ do: 'cib-patch', patch: patchIn(patch), epoch: ifEpoch, force, ...common }, inFile(patch))

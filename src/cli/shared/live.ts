@@ -1,7 +1,7 @@
 import { readCib } from '../../formats/cib/read-cib.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
-import { ask, controlPath, Refusal } from '../../runtime/control/control.ts'
+import { ask, controlPath, isRefusal, Refusal } from '../../runtime/control/control.ts'
 import type { Request } from '../../runtime/protocol/request.ts'
 
 /** A request whose optional fields may be left out. */
@@ -10,7 +10,7 @@ export type NodeRequest = Request extends infer R ? (R extends Request ? Pick<R,
 /** Sends a request to a node. Rejects with a `Refusal`, or with `Unreachable`. */
 export type Ask = <Answer>(request: NodeRequest, timeoutMs?: number) => Promise<Answer>
 
-/** No node answers. */
+/** No node answers. The `cause` is the error of the socket. */
 export class Unreachable extends Error {}
 
 /**
@@ -26,16 +26,19 @@ export function nodeAt(state: string): Ask {
       if (user) await checkAccess(state, user)
       return (await ask(controlPath(state), request, timeoutMs, () => isAlive(state))) as Answer
     } catch (error) {
-      throw error instanceof Refusal ? explained(error) : new Unreachable(`${state}: ${(error as Error).message}`)
+      throw error instanceof Refusal
+        ? explained(error)
+        : new Unreachable(`${state}: ${(error as Error).message}`, { cause: error })
     }
   }
 }
 
 /** A command sends only requests and fields of its own release, so a daemon that lacks one is older. */
 function explained(refusal: Refusal): Refusal {
-  return /^"do" must be one of |^[\w-]+ takes no "/.test(refusal.message)
+  return refusal.code === 'unsupported'
     ? new Refusal(
         'the running daemon has an earlier release, which lacks this function. Restart it to finish its upgrade',
+        refusal.code,
       )
     : refusal
 }
@@ -51,7 +54,7 @@ function isAlive(state: string): Promise<boolean> {
 async function checkAccess(state: string, user: string): Promise<void> {
   const request: NodeRequest = { do: 'cib-access', user }
   await ask(controlPath(state), request, requestTimeoutMs).catch((error: Error) => {
-    if (!(error instanceof Refusal && error.message.startsWith('this node runs no resources'))) throw error
+    if (!isRefusal(error, 'no-resources')) throw error
   })
 }
 

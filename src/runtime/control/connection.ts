@@ -3,6 +3,7 @@ import { type DeliveryParts, FrameWriter, Inbox, longestFrame } from '../../form
 import type { Json } from '../../trace/values.ts'
 import { countGarbage, noteFlood } from '../host/heap.ts'
 import { inSlice, sliceIsOver, turnHasTime } from '../host/slices.ts'
+import { withCode } from '../protocol/errors.ts'
 import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../protocol/request.ts'
 import { type Consumer, maxTurnMs, type Quota } from './quota.ts'
 
@@ -117,7 +118,7 @@ export function serveClient(socket: Socket, number: number, { answer, gone }: Co
     closed = true
     inbox.clear()
     endTurn()
-    encoding.text(JSON.stringify(last))
+    encoding.text(JSON.stringify(withCode(last)))
     flush()
     socket.end().resume()
     // Pending output is discarded if the client does not read it soon.
@@ -131,7 +132,7 @@ export function serveClient(socket: Socket, number: number, { answer, gone }: Co
       .catch((error: Error) => ({ error: error.message }))
       .then(result => {
         busy = false
-        sendLine(JSON.stringify(result))
+        sendLine(JSON.stringify(withCode(result)))
         serveRequests()
       })
   }
@@ -180,12 +181,12 @@ export function serveClient(socket: Socket, number: number, { answer, gone }: Co
   }
 
   function handle(request: Request | FramesRequest | BadRequest): void {
-    if ('error' in request) sendLine(JSON.stringify(request))
+    if ('error' in request) sendLine(JSON.stringify(withCode({ ...request })))
     else if (request.do === 'frames') beginFrames()
     else {
       const answered = answer(request, number)
       if (answered instanceof Promise) wait(answered)
-      else sendLine(JSON.stringify(answered))
+      else sendLine(JSON.stringify(withCode(answered)))
     }
   }
 

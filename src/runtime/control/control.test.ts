@@ -72,7 +72,10 @@ test('a long line that is no object gets one error, and the next request is answ
   createConnection(socket)
     .on('data', more => (heard += more))
     .write(`${'a'.repeat(1_000_000)}{"do":"stop"}\n{"do":"status"}\n`)
-  await vi.waitFor(() => expect(heard).toBe('{"error":"a request must be an object","offset":0}\n{}\n'), 10_000)
+  await vi.waitFor(
+    () => expect(heard).toBe('{"error":"a request must be an object","offset":0,"code":"invalid"}\n{}\n'),
+    10_000,
+  )
 })
 
 test('large requests of several clients all arrive whole', async () => {
@@ -195,7 +198,7 @@ describe('a request', () => {
     ['{"do":"resources-standby","node":"b"}', 0],
     ['{"do":"resources-ticket","ticket":"t","granted":"yes"}', 48],
   ])('%s is answered with an error and its offset', (line, offset) => {
-    expect(readRequest(line)).toEqual({ error: expect.any(String), offset })
+    expect(readRequest(line)).toMatchObject({ error: expect.any(String), offset })
   })
   test('of sixty thousand brackets gets an answer', () => {
     expect(readRequest('['.repeat(60_000))).toMatchObject({ error: 'invalid JSON' })
@@ -301,7 +304,7 @@ describe('a control socket', () => {
     expect(await talk(socket, '{"do":"status"}\n{"do":"heal"}\nnonsense\n', 3)).toEqual([
       '{"got":"status"}',
       '{"got":"heal"}',
-      '{"error":"invalid JSON","offset":0}',
+      '{"error":"invalid JSON","offset":0,"code":"invalid"}',
     ])
     expect(await ask(socket, { do: 'status' })).toEqual({ got: 'status' })
     await expect(ask(socket, { do: 'dance' })).rejects.toThrow(/"do" must be one of/)
@@ -335,7 +338,7 @@ describe('a control socket', () => {
     expect(await talk(socket, '{"do":"reload"}\n{"do":"status"}\n{"do":"stop"}\n{"do":"heal"}\n', 4)).toEqual([
       '{"got":"late"}',
       '{"got":"status"}',
-      '{"error":"it failed"}',
+      '{"error":"it failed","code":"failed"}',
       '{"got":"heal"}',
     ])
   })

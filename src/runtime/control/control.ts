@@ -11,6 +11,7 @@ import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
 import { countRequest } from '../host/heap.ts'
+import { codeOf, type ErrorCode, type Failure } from '../protocol/errors.ts'
 import { type Client, type ControlHandlers, maxLineBytes, serveClient } from './connection.ts'
 import { Quota } from './quota.ts'
 import { forOneRequest } from './spare-connections.ts'
@@ -71,7 +72,23 @@ export async function openControl(path: string, served: ControlHandlers): Promis
 }
 
 /** The node answered the request with an error. */
-export class Refusal extends Error {}
+export class Refusal extends Error {
+  readonly code: ErrorCode
+  constructor(message: string, code: ErrorCode = 'failed') {
+    super(message)
+    this.code = code
+  }
+}
+
+/** The `Refusal` that an answer stands for, if it is an error. */
+export function refusalIn(answer: Json): Refusal | undefined {
+  if (typeof answer !== 'object' || answer === null || !('error' in answer)) return undefined
+  return new Refusal(String(answer.error), codeOf(answer as Failure))
+}
+
+export function isRefusal(error: unknown, code: ErrorCode): boolean {
+  return error instanceof Refusal && error.code === code
+}
 
 /**
  * Sends one request to a node. Rejects if no node listens, with a `Refusal`, or if the connection is idle for `ms`, unless `keepWaiting`
@@ -99,7 +116,8 @@ export function ask(
       if (!more.includes('\n')) return
       socket.end()
       const answer = JSON.parse(text.slice(0, text.indexOf('\n'))) as Json
-      if (typeof answer === 'object' && answer !== null && 'error' in answer) reject(new Refusal(String(answer.error)))
+      const refusal = refusalIn(answer)
+      if (refusal) reject(refusal)
       else resolve(answer)
     })
     socket.on('error', error => reject(withCause(error)))

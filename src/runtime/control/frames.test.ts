@@ -221,16 +221,25 @@ describe('a node whose client uses frames', () => {
     const { socket } = await serve(request => ({ taken: 'bodies' in request ? request.bodies.length : -1 }))
     const many = (n: number) => send(...Array<string>(n).fill(''))
     const odd: readonly [Buffer, Json][] = [
-      [u32(0), { error: expect.any(String), offset: 0 }],
-      [frame(3), { error: expect.any(String), offset: 0 }],
-      [frame(0), { error: 'invalid JSON', offset: 0 }],
-      [textFrame('{"do":7}'), { error: expect.stringContaining('"do" must be one of'), offset: 6 }],
-      [frame(1), { error: expect.any(String), offset: 1 }],
-      [frame(1, u32(1)), { error: 'a message is longer than its frame', offset: 1 }],
-      [frame(1, ...messages('abc'), u32(0xffff_ffff)), { error: 'a message is longer than its frame', offset: 8 }],
-      [frame(2, ...messages('a'), Buffer.of(0, 0, 0)), { error: expect.stringContaining('four bytes'), offset: 6 }],
+      [u32(0), { error: expect.any(String), offset: 0, code: 'invalid' }],
+      [frame(3), { error: expect.any(String), offset: 0, code: 'invalid' }],
+      [frame(0), { error: 'invalid JSON', offset: 0, code: 'invalid' }],
+      [
+        textFrame('{"do":7}'),
+        { error: expect.stringContaining('"do" must be one of'), offset: 6, code: 'unsupported' },
+      ],
+      [frame(1), { error: expect.any(String), offset: 1, code: 'invalid' }],
+      [frame(1, u32(1)), { error: 'a message is longer than its frame', offset: 1, code: 'invalid' }],
+      [
+        frame(1, ...messages('abc'), u32(0xffff_ffff)),
+        { error: 'a message is longer than its frame', offset: 8, code: 'invalid' },
+      ],
+      [
+        frame(2, ...messages('a'), Buffer.of(0, 0, 0)),
+        { error: expect.stringContaining('four bytes'), offset: 6, code: 'invalid' },
+      ],
       [many(1000), { taken: 1000 }],
-      [many(1001), { error: 'a frame must have 1 to 1000 messages', offset: 4001 }],
+      [many(1001), { error: 'a frame must have 1 to 1000 messages', offset: 4001, code: 'invalid' }],
     ]
     const one = speak(socket, ...odd.map(([bytes]) => bytes), textFrame('{"do":"status"}'))
     await vi.waitFor(() => expect(one.frames).toHaveLength(odd.length + 1))
@@ -242,7 +251,10 @@ describe('a node whose client uses frames', () => {
     const longest = longestFrame - 5
     const one = speak(socket, send('x'.repeat(longest)), u32(longestFrame + 1))
     await one.closed
-    expect(one.frames).toEqual([[longest], { error: expect.stringContaining('longer than'), offset: longestFrame }])
+    expect(one.frames).toEqual([
+      [longest],
+      { error: expect.stringContaining('longer than'), offset: longestFrame, code: 'invalid' },
+    ])
     expect(await ask(socket, { do: 'status' })).toEqual([])
   })
   test('answers each frame once, or hangs up, whatever the bytes are', async () => {
@@ -297,7 +309,7 @@ describe('a node whose client uses frames', () => {
     const one = speak(socket, ...requests, send('x'))
     await vi.waitFor(() => expect(one.frames).toHaveLength(5))
     expect(one.frames).toEqual([
-      ...[{ got: 'late' }, { got: 'status' }, { error: 'it failed' }, { got: 'heal' }, { got: 'send' }],
+      ...[{ got: 'late' }, { got: 'status' }, { error: 'it failed', code: 'failed' }, { got: 'heal' }, { got: 'send' }],
     ])
     one.client.destroy()
   })

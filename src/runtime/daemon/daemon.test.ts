@@ -22,7 +22,7 @@ function stage(services: (events: string[], daemon: Assembly) => readonly Servic
   }
   const started = startDaemon(
     { folder: 'state', seed: 1, log: () => undefined, system },
-    request => `no ${request.do}`,
+    request => ({ error: `no ${request.do}` }),
     async daemon => {
       daemon.serve(services(events, daemon))
       if (failure) throw failure
@@ -45,7 +45,7 @@ test('status, metrics and requests are those of its services', async () => {
       requests: { heal: () => 'healed' },
     },
   ])
-  expect(await ask({ do: 'status' })).toEqual({ error: 'the node is starting', result: 'TryAgain' })
+  expect(await ask({ do: 'status' })).toEqual({ error: 'the node is starting', code: 'starting', result: 'TryAgain' })
   expect((await started).metrics()).toMatch(/\na 1\nb 2\n$/)
   expect(await ask({ do: 'status' })).toEqual({ a: 1, b: 2 })
   expect(await ask({ do: 'heal' })).toBe('healed')

@@ -6,6 +6,7 @@ import { hungDiskMs, savedOn } from '../host/background-saves.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import { type Host, PortError } from '../host/host.ts'
 import type { Log } from '../host/log.ts'
+import type { Failure } from '../protocol/errors.ts'
 import type { Request } from '../protocol/request.ts'
 import { witnessedClients } from './client-witness.ts'
 import { diskReports } from './disk-reports.ts'
@@ -68,7 +69,7 @@ export interface Assembly extends Daemon, Pick<Control, 'sendLine' | 'deliver'> 
  */
 export async function startDaemon(
   options: DaemonOptions,
-  unanswered: (request: Request) => string,
+  unanswered: (request: Request) => Failure,
   assemble: (daemon: Assembly) => Promise<void>,
 ): Promise<Daemon> {
   const { folder, log, system = realSystem } = options
@@ -96,7 +97,8 @@ export async function startDaemon(
     ...traces.requests,
     status: () => daemon.status() as Json,
     reload: async request => {
-      const error = services.some(one => one.reload) ? await daemon.reload() : unanswered(request)
+      if (!services.some(one => one.reload)) return unanswered(request)
+      const error = await daemon.reload()
       if (error !== undefined) return { error }
       const notes = services.flatMap(one => one.reloadNotes?.() ?? [])
       return { done: true, ...(notes.length > 0 && { notes }) }
@@ -109,9 +111,9 @@ export async function startDaemon(
   }
 
   function answer(request: Request, client: number): Json | Promise<Json> {
-    if (phase === 'starting') return { error: 'the node is starting', result: 'TryAgain' }
+    if (phase === 'starting') return { error: 'the node is starting', code: 'starting', result: 'TryAgain' }
     const handler = handlers[request.do]
-    if (!handler) return { error: unanswered(request) }
+    if (!handler) return unanswered(request)
     const answered = tryToReport(log, () => ({ json: handler(request as never, client) }))
     return answered ? answered.json : { error: 'an error in Muster has ended this request: see the log of the node' }
   }

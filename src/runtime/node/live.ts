@@ -4,6 +4,7 @@ import { type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '.
 import { transportService } from '../daemon/ring-services.ts'
 import { largeReserveBytes } from '../daemon/served-host.ts'
 import { realSystem } from '../daemon/system.ts'
+import type { Failure } from '../protocol/errors.ts'
 import type { Request } from '../protocol/request.ts'
 import { salvage } from '../resources/lost-state.ts'
 import { withCurrentCib } from '../resources/migration.ts'
@@ -106,12 +107,12 @@ export async function startLive(given: LiveOptions): Promise<Live> {
   })) as Live
 }
 
-function unanswered(request: Request): string {
+function unanswered(request: Request): Failure {
   if (request.do.startsWith('satellites'))
-    return 'this node has no satellites: add a satellites section to its corosync.conf, and restart it'
+    return { error: 'this node has no satellites: add a satellites section to its corosync.conf, and restart it' }
   return request.do.startsWith('ticket')
-    ? 'this node has no tickets: ask a member that runs a booth.conf'
-    : 'this node runs no resources: muster node --cib FILE does'
+    ? { error: 'this node has no tickets: ask a member that runs a booth.conf' }
+    : { error: 'this node runs no resources: muster node --cib FILE does', code: 'no-resources' }
 }
 
 function ordinal(n: number): string {

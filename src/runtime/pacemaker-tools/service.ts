@@ -46,12 +46,13 @@ export function withTools(
   }
 
   function checked(answer: Json | undefined): Json {
-    const { error, stale } = answer as Partial<Refused>
+    const { error, code } = answer as Partial<Refused>
     if (error === undefined) return answer as Json
-    if (error.startsWith('timed out')) throw new ToolError(exit.timeout, error)
+    if (code === 'timeout') throw new ToolError(exit.timeout, error)
     if (!controller().quorate) throw new ToolError(exit.noQuorum, error)
+    if (code === 'stale') throw new ToolError(exit.old, error)
     // A validation error of a CIB begins with its line and column.
-    throw new ToolError(stale ? exit.old : /^\d+:\d+: /.test(error) ? exit.badConfiguration : exit.error, error)
+    throw new ToolError(/^\d+:\d+: /.test(error) ? exit.badConfiguration : exit.error, error)
   }
 
   /** Names and values have the same limits as on the control socket. */

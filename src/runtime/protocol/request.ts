@@ -113,6 +113,7 @@ export interface FramesRequest {
 /** The error for an invalid request. `offset` counts characters from 0 or, in a frame of messages, the bytes after the length. */
 export interface BadRequest {
   readonly error: string
+  readonly code?: 'unsupported'
   readonly offset: number
 }
 
@@ -166,13 +167,14 @@ export function readRequest(line: string): Request | FramesRequest | BadRequest 
     return { error: 'invalid JSON', offset: firstError(line) }
   }
   const bad: Bad = (error, ...path) => ({ error, offset: offsetOf(line, path) })
+  const unsupported: Bad = (error, ...path) => ({ ...bad(error, ...path), code: 'unsupported' })
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return bad('a request must be an object')
   const request = json as Record<string, unknown>
   const verb = request.do
   if (typeof verb !== 'string' || !Object.hasOwn(allowedFields, verb))
-    return bad(`"do" must be one of ${Object.keys(allowedFields).join(', ')}`, 'do')
+    return unsupported(`"do" must be one of ${Object.keys(allowedFields).join(', ')}`, 'do')
   const extra = Object.keys(request).find(name => !allowedFields[verb]?.includes(name))
-  if (extra !== undefined) return bad(`${verb} takes no ${JSON.stringify(extra).slice(0, 40)}`, extra)
+  if (extra !== undefined) return unsupported(`${verb} takes no ${JSON.stringify(extra).slice(0, 40)}`, extra)
   switch (verb) {
     case 'cut':
       return readCut(request, bad)

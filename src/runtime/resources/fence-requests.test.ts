@@ -65,7 +65,7 @@ test('a request without an outcome times out, and does not block the next', asyn
   const { fence, pass, answer } = operating()
   const first = fence('off')
   await pass(300_000)
-  expect(await first).toEqual(error('has not ended after 300 s; it may still take effect'))
+  expect(await first).toEqual({ ...error('has not ended after 300 s; it may still take effect'), code: 'unconfirmed' })
   const second = fence('off')
   await answer('AsOrdered')
   expect(await second).toEqual({ done: true })

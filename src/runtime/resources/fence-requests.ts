@@ -39,7 +39,7 @@ function answerTo(name: string, action: string, outcome: FenceOutcome | undefine
         error: `${name} is in a new ring before its fence device has answered, so the fencing is not confirmed and may be missing from the history. Its uptime shows whether it was reset`,
       }
     case undefined:
-      return { error: `${what} has not ended after ${timeoutMs / 1000} s; ${uncertain}` }
+      return { error: `${what} has not ended after ${timeoutMs / 1000} s; ${uncertain}`, code: 'unconfirmed' }
   }
 }
 

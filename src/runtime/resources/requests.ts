@@ -117,8 +117,9 @@ export function createRequests(
     if (done === undefined) sendSignal(rec({ kind: 'Withdraw', id }))
     const slow = done === undefined && isSameRing()
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
-    if (controller().quorate) return { error: `${why}; ${unconfirmed}` }
-    return { error: `this partition has no quorum${wasQuorate ? `; ${unconfirmed}` : ''}. ${quorumAdvice}` }
+    if (controller().quorate) return { error: `${why}; ${unconfirmed}`, code: 'unconfirmed' }
+    if (!wasQuorate) return { error: `this partition has no quorum. ${quorumAdvice}` }
+    return { error: `this partition has no quorum; ${unconfirmed}. ${quorumAdvice}`, code: 'unconfirmed' }
   }
 
   /** Gives a CIB to a ring that has none. The barrier shows that all members have adopted it. */
@@ -139,7 +140,7 @@ export function createRequests(
   function withNode(name: string, then: (id: NodeId) => Result | Promise<Result>): Result | Promise<Result> {
     const satellites = satellitesOf(cluster()).items.map(id => ({ id, name: nameIn(cluster(), id) }))
     const id = [...nodes(), ...satellites].find(one => one.name === name || String(one.id) === name)?.id
-    return id === undefined ? { error: `there is no node ${name}` } : then(id)
+    return id === undefined ? { error: `there is no node ${name}`, code: 'not-found' } : then(id)
   }
 
   async function setTicket({ ticket, granted, until, standby = false }: TicketRequest): Promise<Json> {
@@ -187,7 +188,10 @@ export function createRequests(
     if (cluster().cib.nodes.items.some(({ peer }) => peer?.histories.items.some(one => one.name === name)))
       return then()
     const known = (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
-    return { error: `there is no resource ${name}; there are ${known.slice(0, 20).join(', ') || 'none'}` }
+    return {
+      error: `there is no resource ${name}; there are ${known.slice(0, 20).join(', ') || 'none'}`,
+      code: 'not-found',
+    }
   }
 
   function cleanUp({
@@ -247,11 +251,14 @@ export function createRequests(
     handlerFor: kind => {
       if (kind === 'Synchronized') return () => onSynchronized?.()
       if (kind === 'Stale')
-        return signal => waiting.get((signal as Stale).id)?.({ error: 'the CIB has changed meanwhile', stale: true })
+        return signal => waiting.get((signal as Stale).id)?.({ error: 'the CIB has changed meanwhile', code: 'stale' })
       if (kind === 'NoSpace')
         return signal => {
           const { id, node: full, refused } = signal as NoSpace
-          waiting.get(id)?.({ error: noSpaceText(nameIn(cluster(), full), refused) })
+          waiting.get(id)?.({
+            error: noSpaceText(nameIn(cluster(), full), refused),
+            code: refused ? 'failed' : 'unconfirmed',
+          })
         }
       return kind === tags.RequestAnswered
         ? signal => waiting.get((signal as RequestAnswered).id)?.((signal as RequestAnswered).done)

@@ -160,7 +160,7 @@ describe('an order', () => {
     await vi.advanceTimersByTimeAsync(2 * 17_600 + 14_999)
     expect(inputs.map(one => one.kind)).toEqual(['Ask'])
     await vi.advanceTimersByTimeAsync(1)
-    expect(await answer).toEqual({ error: expect.stringContaining('may still take effect') })
+    expect(await answer).toEqual({ error: expect.stringContaining('may still take effect'), code: 'unconfirmed' })
     expect(inputs.map(one => one.kind)).toEqual(['Ask', 'Withdraw'])
   })
   test('for an expired lease revokes the ticket, and is not repeated on the same ring', async () => {
@@ -182,7 +182,7 @@ describe('an order', () => {
     [{ do: 'resources-configure', cib: '<cib>\n<configuration>' }, '2:16: unclosed tag: configuration'],
   ] as const)('that is invalid is not sent: %j', async (request, error) => {
     const { resources, inputs } = stage()
-    expect(await resources.ask(request)).toEqual({ error })
+    expect(await resources.ask(request)).toMatchObject({ error })
     expect(inputs).toEqual([])
   })
 })

@@ -60,7 +60,7 @@ export function roleConfirmations(
     })
     const instances = instancesLoweredBy(confirmation, roles, cluster())
     if (instances.size === 0 && !cluster().cib.resources.items.some(one => one.name === resource))
-      return { error: `there is no resource ${resource}` }
+      return { error: `there is no resource ${resource}`, code: 'not-found' }
     if (request.dryRun) return answerTo(request, { instances, objection: objectionTo(confirmation, roles, cluster()) })
     const entry: OpenConfirmation = { key: key(confirmation) }
     open.add(entry)

@@ -12,7 +12,7 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
   return {
     'resources-site': () => {
       const controller = machineState(node, state(), 'Controller')
-      if (!controller) return { error: 'this node runs no resources' }
+      if (!controller) return { error: 'this node runs no resources', code: 'no-resources' }
       const { cluster } = controller.replica
       const decided = quorumReport(node, state())?.verdict ?? controller
       const { fencing, policy, maintenance } = optionsOf(cluster.cib)

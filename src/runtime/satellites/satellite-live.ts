@@ -21,6 +21,7 @@ import { shutdownRequests } from '../daemon/shutdown-requests.ts'
 import { createGroups } from '../groups/groups.ts'
 import type { Stored } from '../host/store.ts'
 import type { SatelliteContext } from '../ipc/library.ts'
+import type { Failure } from '../protocol/errors.ts'
 import type { AgentSystem } from '../resources/agents/program.ts'
 import { counters } from '../ring/counters.ts'
 import { codecOf, type MessageCodec } from './codec.ts'
@@ -52,8 +53,9 @@ export interface SatelliteOptions extends DaemonOptions {
 
 export type SatelliteLive = Daemon
 
-const unanswered = (): string =>
-  'a satellite serves only process groups, quorum and its own configuration: send this request to a ring node'
+const unanswered = (): Failure => ({
+  error: 'a satellite serves only process groups, quorum and its own configuration: send this request to a ring node',
+})
 
 /** Rejects, with everything closed again, when the address, the state folder or the control socket is unavailable. */
 export async function startSatellite(options: SatelliteOptions): Promise<SatelliteLive> {

@@ -10,6 +10,7 @@ import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TracesStatus } from '../../trace/rechecks.ts'
 import { type Assembly, type Daemon, type DaemonOptions, startDaemon } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
+import type { Failure } from '../protocol/errors.ts'
 import { ticketNodes } from './configure.ts'
 import { type Network, type NetworkOptions, openNetwork } from './network.ts'
 import { planReload } from './reload.ts'
@@ -50,7 +51,7 @@ export interface MemberStatus {
 }
 
 export function startMember(options: MemberOptions): Promise<Daemon> {
-  const unanswered = (): string => 'this is a booth member: it only manages tickets'
+  const unanswered = (): Failure => ({ error: 'this is a booth member: it only manages tickets' })
   return startDaemon(options, unanswered, daemon => assemble(options, daemon))
 }
 

@@ -12,6 +12,9 @@ import { viewOf } from './view.ts'
 const retryMs = 100
 const noAgreement: Agreement = rec({ version: 0, members: mapOf([]), promised: null, accepted: null })
 
+/** A floating member does not start unless it can read the state of its site. */
+export class UnreadableCluster extends Error {}
+
 /** A member's view of its own cluster. */
 export interface Site {
   /** A floating member takes the state of its tickets from the cluster, before it attaches them. Rejects if it cannot read that. */
@@ -86,7 +89,7 @@ export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): 
     readInheritance: async () => {
       if (!floating) return
       inheritance = await surveyForTakeOver(survey, clock).catch((error: Error) => {
-        throw new Error(`--floating cannot read the cluster: ${error.message}`)
+        throw new UnreadableCluster(`--floating cannot read the cluster: ${error.message}`)
       })
     },
     inherited: ticket => {

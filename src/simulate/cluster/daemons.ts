@@ -14,8 +14,10 @@ import { StoreError } from '../../runtime/host/store.ts'
 import { startLive } from '../../runtime/node/live.ts'
 import { clusterOf } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
+import { Stalled } from '../../runtime/resources/planning/deliveries.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { nodeCib } from '../../runtime/tickets/node-cib.ts'
+import { UnreadableCluster } from '../../runtime/tickets/site.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 import { controllerMachines, controllerParentMachines } from '../../spec-loader/stacks.ts'
 import { agentsOf } from './agents.ts'
@@ -138,10 +140,9 @@ async function runDaemon(world: World, machine: Machine, unit: Unit, start: Star
 
 /** A daemon cannot start without its disk, and halts if its controller stands still. */
 function isExcused({ machine, host }: Process, error: Error): boolean {
-  if (error.message.startsWith('the controller makes no progress'))
-    return hasDelayedPlan(machine) && !mustAbandonPlans(machine)
+  if (error instanceof Stalled) return hasDelayedPlan(machine) && !mustAbandonPlans(machine)
   const isStarting = error instanceof PortError || (error.message.includes('EROFS') && !host?.halted())
-  return isStarting || error.message.startsWith('--floating cannot read')
+  return isStarting || error instanceof UnreadableCluster
 }
 
 function optionsOf(

@@ -1,3 +1,4 @@
+import { isRefusal } from '../../runtime/control/control.ts'
 import { attributesOf } from '../../runtime/resources/attributes.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import type { Json } from '../../trace/values.ts'
@@ -44,7 +45,7 @@ export function createMarks(world: World, submit: Submit): Marks {
     const answer = await submit(machine, `${name} at epoch ${epoch}`, body)
     const source = clusterAt(machine)?.source
     if (answer instanceof Error) {
-      if (answer.message.startsWith('stale version') && source && decrypted(source).includes(name))
+      if (isRefusal(answer, 'stale') && source && decrypted(source).includes(name))
         violate(world, 'staleHadNoEffect', `${name} was refused as stale, and is in the CIB of ${machine.name}`)
       return
     }

@@ -54,7 +54,7 @@ export function startSimulatedSatellite(
   const parent = (id: NodeId) => world.sites[0]?.machines.find(one => one.nodeid === id) as Machine
   return startDaemon(
     options,
-    () => 'not simulated',
+    () => ({ error: 'not simulated' }),
     async daemon => {
       const host = daemon.host(result.node, {
         saves: 'awaited',

@@ -1,8 +1,9 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import { memberId } from '../../formats/booth/address.ts'
-import { Refusal } from '../../runtime/control/control.ts'
+import { refusalIn } from '../../runtime/control/control.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { awaitWithTimeout, type Clock } from '../../runtime/host/clock.ts'
+import { withCode } from '../../runtime/protocol/errors.ts'
 import { type Request, readRequest } from '../../runtime/protocol/request.ts'
 import type { Codec } from '../../runtime/ring/codec.ts'
 import type { Datagrams } from '../../runtime/ring/datagrams.ts'
@@ -73,9 +74,10 @@ export function request(world: World, machine: Machine, unit: Unit, body: object
     to.hangUps.add(hangUp)
     const serve = async (): Promise<void> => {
       const read = readRequest(JSON.stringify(body))
-      const answer = 'error' in read ? { error: read.error } : await handlers.answer(read as Request, 0)
+      const answer = 'error' in read ? { ...read } : await handlers.answer(read as Request, 0)
       to.hangUps.delete(hangUp)
-      if (typeof answer === 'object' && answer !== null && 'error' in answer) reject(new Refusal(String(answer.error)))
+      const refusal = refusalIn(withCode(answer))
+      if (refusal) reject(refusal)
       else resolve(answer)
     }
     world.clock.at(world.clock.now() + 1, () => whenRunning(to, () => void serve()))

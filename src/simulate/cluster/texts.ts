@@ -11,6 +11,7 @@ import { shownObjects } from '../../policy/edits/running-state.ts'
 import { swapped } from '../../policy/edits/swap.ts'
 import type { Edit } from '../../policy/edits/tree.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
+import { isRefusal } from '../../runtime/control/control.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { editedLayout, isDrawn, type LayoutEdit, layoutOf, textOf, topOf } from './layouts.ts'
 import type { Submit } from './marks.ts'
@@ -60,7 +61,7 @@ export function createTexts(
       const answer = submit(machine, `apply (${how})`, { do: 'cib-patch', patch, epoch })
       const result = dies ? new Error('the client dies') : await answer
       if (!(result instanceof Error)) return result as { readonly epoch: number }
-      if (!result.message.startsWith('stale version')) throw new Abandoned(result.message)
+      if (!isRefusal(result, 'stale')) throw new Abandoned(result.message)
       return undefined
     }
     const { epoch } = await swapped({ read: () => read(machine), write }, { before, after, edit })

@@ -1,4 +1,5 @@
 import type { Judgement } from '../judgement.ts'
+import { noEvents } from '../judgement.ts'
 import type { Selection } from '../selection.ts'
 import { Sites } from './sites.ts'
 
@@ -44,5 +45,5 @@ export async function checkRecordings(
 }
 
 function isEmpty(one: Judgement): boolean {
-  return one.judgement === 'undetermined' && one.reasons.every(why => why.includes('no event of that time'))
+  return one.judgement === 'undetermined' && one.reasons.every(why => why === noEvents)
 }

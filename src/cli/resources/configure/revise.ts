@@ -11,7 +11,7 @@ import { type Agreed, patchBetween, rebased, type Store, swapped } from '../../.
 import { type Edit, idOf, membersOf, withSection } from '../../../policy/edits/tree.ts'
 import { heldBackByTickets } from '../../../policy/held-by-tickets.ts'
 import { WrongRequest } from '../../../policy/wrong-request.ts'
-import { Refusal } from '../../../runtime/control/control.ts'
+import { isRefusal, Refusal } from '../../../runtime/control/control.ts'
 import { type Ask, cibIn, type NodeRequest, Unreachable } from '../../shared/live.ts'
 import {
   type Change,
@@ -186,7 +186,7 @@ function storeAt(node: Ask, summary: string): Store<ChangeResult> {
 }
 
 function unlessStale(error: unknown): undefined {
-  if (error instanceof Refusal && error.message.startsWith('stale version')) return undefined
+  if (isRefusal(error, 'stale')) return undefined
   throw error
 }
 

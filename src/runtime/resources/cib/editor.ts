@@ -5,6 +5,7 @@ import { newMaskErrors } from '../../../formats/cib/crm/masks.ts'
 import { printVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { clusterDelta, expandedSize, sourceDelta } from '../../../spec-loader/externs/cib-delta.ts'
+import type { Failure } from '../../protocol/errors.ts'
 import { printable } from '../agents/results.ts'
 import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
@@ -23,7 +24,8 @@ import { epochOf, exported, storable } from './export.ts'
 import { reloadsBetween } from './reloads.ts'
 import { repeatedValueWarnings } from './unique-values.ts'
 
-export type Refused = { readonly error: string; readonly stale?: true }
+/** `stale` repeats that code for released clients. */
+export type Refused = Failure & { readonly stale?: true }
 export type EditResult =
   | { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] }
   | Refused
@@ -180,7 +182,7 @@ export function createEditor(
     const result = supplies
       ? await supply(proposal.cluster)
       : await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark, bytes }))
-    if ('error' in result) return result.stale ? undefined : result
+    if ('error' in result) return result.code === 'stale' ? undefined : result
     // An empty change is confirmed once all members have saved the CIB.
     const saved = supplies && (await attempt({ summary, change: root => root }))
     if (saved && 'error' in saved) return saved
@@ -233,6 +235,7 @@ function withNodesFrom(cluster: Cluster, root: Element): Element {
 function stale(request: EditRequest, epoch: number): Refused {
   return {
     error: `stale version: the change is for epoch ${request.epoch}, and the CIB has epoch ${epoch}`,
+    code: 'stale',
     stale: true,
   }
 }

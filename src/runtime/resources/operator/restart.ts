@@ -2,6 +2,7 @@ import { shellWord } from '../../../core/shell.ts'
 import type { Placement } from '../../../policy/edits/placement.ts'
 import { afterRestart, stoppedForRestart } from '../../../policy/edits/roles.ts'
 import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
+import type { Failure } from '../../protocol/errors.ts'
 import type { Editor, EditRequest } from '../cib/editor.ts'
 import type { Result } from '../requests.ts'
 import type { ResourceStatus } from '../status.ts'
@@ -40,7 +41,7 @@ export async function restart(context: RestartContext, given: Placement, timeout
   const isActive = (one: ResourceStatus): boolean => one.on.some(at => at === (node ?? at))
   const before = members().filter(isActive)
   const stop = await editor.edit(stopRequestOf({ resource, node }, context.withStatus))
-  if ('error' in stop && !stop.error.includes('may still take effect')) return stop
+  if ('error' in stop && stop.code !== 'unconfirmed') return stop
   if (!('error' in stop)) await until(context, deadline, () => isLeaving() || isIdle() || !members().some(isActive))
   const unstopped = members().filter(isActive)
   const pending = isIdle() ? undefined : pendingText(status())
@@ -71,7 +72,7 @@ function whyNot(resources: readonly ResourceStatus[]): string {
 const releaseMs = 60_000
 
 /** The second change of a restart, which enables the resource again. Returns an error if retries cannot make it. */
-async function release(context: RestartContext, placement: Placement): Promise<{ readonly error: string } | undefined> {
+async function release(context: RestartContext, placement: Placement): Promise<Failure | undefined> {
   const { editor, clock, isClosed } = context
   const { resource } = placement
   const deadline = clock.now() + releaseMs
@@ -81,7 +82,7 @@ async function release(context: RestartContext, placement: Placement): Promise<{
       change: asChange(root => afterRestart(root, placement)),
     })
     if (!('error' in result)) return undefined
-    if (result.error.startsWith('there is no resource')) return result
+    if (result.code === 'not-found') return result
     if (clock.now() >= deadline || isClosed()) {
       const error = `the restart may leave ${resource} stopped: ${result.error}. Start it with muster resource enable ${shellWord(resource)}`
       context.log(error)

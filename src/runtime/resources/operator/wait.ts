@@ -25,7 +25,7 @@ export async function until({ clock, isClosed }: NodeView, deadline: number, hol
 /** As `crm_resource --wait`. A change that another node has acknowledged counts, since every member has applied it. */
 export async function idle(watched: NodeView, timeoutMs: number): Promise<Result> {
   if (await until(watched, watched.clock.now() + timeoutMs, watched.isIdle)) return { done: true }
-  return { error: `timed out after ${timeoutMs / 1000} s: ${pendingText(watched.status())}` }
+  return { error: `timed out after ${timeoutMs / 1000} s: ${pendingText(watched.status())}`, code: 'timeout' }
 }
 
 export function pendingText({ resources, nodes, waitsFor, notes }: ResourcesStatus): string {

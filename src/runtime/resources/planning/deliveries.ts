@@ -18,6 +18,13 @@ interface Delegated {
   outcome?: () => unknown
 }
 
+/** Halts a node whose controller no longer takes the ring's messages. */
+export class Stalled extends Breach {
+  constructor(what: string) {
+    super('the controller makes no progress', what)
+  }
+}
+
 export interface DeliveryOptions {
   readonly planner?: Planner | undefined
   /** The previous daemon has halted, and no member has fenced this node for that. */
@@ -170,7 +177,7 @@ export function deliveryService(
   function halt({ full }: DeliveriesStalled): never {
     const since = `${Math.round(lag() / 1000)} s`
     const what = full ? `its queue has filled up in ${since}` : `the ring's messages have waited for ${since}`
-    throw new Breach('the controller makes no progress', what)
+    throw new Stalled(what)
   }
 
   const handlers: Readonly<Record<string, (signal: Named) => void>> = {

@@ -80,7 +80,9 @@ export async function changeByHand(
       const { kind, ...fields } = decision.order
       log('ticket', `an operator asks by hand: ${action} ticket ${JSON.stringify(ticket)}`)
       const result = await order(kind, fields)
-      return 'error' in result && action === 'revoke' ? { error: `${result.error}. ${keptRevocation}` } : result
+      return 'error' in result && action === 'revoke'
+        ? { ...result, error: `${result.error}. ${keptRevocation}` }
+        : result
     }
   }
 }

@@ -81,6 +81,7 @@ export function memberCalls(self: NodeId, { cluster, sendSignal, system }: Resou
 function unanswered(why: string): Json {
   return {
     error: `the member is on another node, and ${why}. The request may still take effect: see muster ticket list`,
+    code: 'unconfirmed',
   }
 }
 

@@ -63,7 +63,7 @@ export function ticketRequests(
     if (ticketAt(ticket)?.granted) {
       const held = await changeByHand(site, context, ticket, 'standby')
       if ('error' in held)
-        return { error: `${held.error}. --force revokes the ticket without waiting for its resources` }
+        return { ...held, error: `${held.error}. --force revokes the ticket without waiting for its resources` }
       if (!(await hasStopped(ticket))) return { result: 'OnStandby' }
     }
     const result = await changeByHand(site, context, ticket, 'revoke')

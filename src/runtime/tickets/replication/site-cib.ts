@@ -4,7 +4,7 @@ import path from 'node:path'
 import { diffOf } from '../../../formats/cib/patchset.ts'
 import { element, printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import { type Element, limits } from '../../../formats/cib/xml.ts'
-import { controlPath } from '../../control/control.ts'
+import { controlPath, isRefusal } from '../../control/control.ts'
 import type { System } from '../../daemon/system.ts'
 import { findCommand } from '../find-cib.ts'
 
@@ -39,7 +39,7 @@ export function nodeSiteCib(control: string, ask: System['ask']): SiteCib {
         await ask(control, request, timeoutMs)
         return true
       } catch (error) {
-        if ((error as Error).message.startsWith('stale version')) return false
+        if (isRefusal(error, 'stale')) return false
         throw error
       }
     },
