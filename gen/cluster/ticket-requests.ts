@@ -23,8 +23,11 @@ export type TicketSituation = Rec & {
   readonly entry: boolean | null
 }
 
-/** What an operator can do to a ticket without a member. */
-export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'ActivateByHand'
+/**
+ * What an operator can do to a ticket without a member. A clean revocation is `PrepareRevocation`, and `RevokeByHand`
+ * once the resources have stopped.
+ */
+export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'ActivateByHand' | 'PrepareRevocation'
 
 /** `OlderRing`: a node of an earlier release may host a member of which the others know nothing. */
 export type HandDecision =
@@ -55,6 +58,7 @@ export const HandActionShape: EnumShape = {
     { name: 'RevokeByHand', fields: [] },
     { name: 'StandbyByHand', fields: [] },
     { name: 'ActivateByHand', fields: [] },
+    { name: 'PrepareRevocation', fields: [] },
   ],
 }
 
@@ -74,9 +78,9 @@ const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ManagedByMember$ = maker<HandDecision>('kind')
 const OrderByHand$ = maker<HandDecision>('kind', 'order')
 const OlderRing$ = maker<HandDecision>('kind')
+const SetTicketStandby$ = maker<ClusterRequest>('kind', 'ticket', 'on')
 const NotGrantedHere$ = maker<HandDecision>('kind')
 const Barrier$ = maker<ClusterRequest>('kind')
-const SetTicketStandby$ = maker<ClusterRequest>('kind', 'ticket', 'on')
 
 /**
  * `validFor` is the remainder of the lease when the request arrives. A grant without a lease lasts while the cluster runs.
@@ -162,6 +166,12 @@ export function decideByHand(
   }
   if (protocol < ticketMembersProtocol) {
     return OlderRing$({ kind: 'OlderRing' })
+  }
+  if (action === 'PrepareRevocation') {
+    return OrderByHand$({
+      kind: 'OrderByHand',
+      order: SetTicketStandby$({ kind: 'SetTicketStandby', ticket, on: true }),
+    })
   }
   if (grant === null) {
     if (action === 'GrantByHand') {

@@ -43,6 +43,14 @@ async function play(sites: Sites): Promise<void> {
   await type('muster ticket revoke shop', 0, /done/)
   await sites.until('shop has stopped', () => sites.lab.active('shop').length === 0)
   sites.expect('no node is fenced', sites.lab.power.fenced.size === 0)
+
+  // A node without quorum cannot know whether the others have granted it since. It must not store a revocation.
+  for (const host of sites.first.filter(one => one !== other)) await sites.stop(host, 'muster')
+  await sites.until('the node has settled without quorum', async () =>
+    /no quorum\./.test((await other.run(...sites.cli, 'ticket', 'revoke', 'shop')).output),
+  )
+  await type('muster ticket revoke shop', 1, /has no quorum.*--force revokes it/)
+  await type('muster ticket list', 0, /^shop: unknown, because/)
 }
 
 export const anyNode: Scenario = { play, nodes: 3, floating: true, lossPolicy: 'fence' }

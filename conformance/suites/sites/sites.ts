@@ -159,6 +159,11 @@ export class Sites {
     await this.until(`the member on ${host.name} answers`, () => this.status(host))
   }
 
+  async stop(host: Host, daemon: 'muster' | 'member'): Promise<void> {
+    await host.signal(daemon, 'TERM')
+    await this.until(`${daemon} on ${host.name} has exited`, () => !host.runs(daemon))
+  }
+
   /** The status of the first ticket, if the member on this host answers. */
   async status(host: Host): Promise<TicketStatus | undefined> {
     const answer =

@@ -3,7 +3,8 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { dropKeys, emptyMap, emptySet, get, keepPairs, put, union } from '../../../src/core/ops.ts'
+import { concat, dropKeys, emptyMap, emptySet, get, keepPairs, keysOf, put, union } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
   type Reaction,
@@ -15,7 +16,7 @@ import {
   takeStep,
 } from '../../../src/core/reduce.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
 import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
@@ -25,11 +26,19 @@ import { type Installed, InstalledShape, type Ring, RingShape } from '../../tote
 /** The membership protocol over a network that loses, delays and cuts. */
 
 const file = 'spec/totem/models/evs.mu'
+const { max } = partialOps(file)
 
 /** From `muster conform`: the node starts without its persistent state, or with an older copy of it. */
 export type StateLost = Rec & { readonly kind: 'StateLost' }
 
+/**
+ * From `muster conform`: the node may have started without the last changes of its state, which it was still saving.
+ */
+export type SaveLost = Rec & { readonly kind: 'SaveLost' }
+
 export const StateLostShape: RecordShape = { kind: 'record', name: 'StateLost', tag: true, fields: [] }
+
+export const SaveLostShape: RecordShape = { kind: 'record', name: 'SaveLost', tag: true, fields: [] }
 
 export interface RingIdsConfig {}
 
@@ -67,6 +76,7 @@ function reactOfRingIds(name: string): Reaction<RingIdsWork> {
     .with('start', () => () => {})
     .with('Installed', () => (x, { body, at }) => onInstalled(x, body as Installed, at))
     .with('StateLost', () => (x, { at }) => onStateLost(x, at))
+    .with('SaveLost', () => (x, { at }) => onSaveLost(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -86,6 +96,25 @@ function onStateLost(x: RingIdsWork, node: NodeId): void {
   state.members = x.wrote(5, keepPairs(state.members, (ring, nodes) => ring.rep !== node))
 }
 
+/** Only the representative of a ring waits until its number is on disk (see `totem/evs/reservation`). */
+function onSaveLost(x: RingIdsWork, node: NodeId): void {
+  const { state } = x
+  state.last = x.wrote(
+    6,
+    put(
+      state.last,
+      node,
+      max(
+        concat(
+          List.of<number>(0),
+          new List<number>(keysOf(state.members).items.filter(ring => ring.rep === node).map(ring => ring.seq)),
+        ),
+        '32:19',
+      ),
+    ),
+  )
+}
+
 function onUnrecorded(x: RingIdsWork, node: NodeId): void {
   x.ignore('both properties hold of any selection of rings')
 }
@@ -97,12 +126,13 @@ const settingsOfRingIds: Settings<RingIdsConfig> = {
 }
 
 const sitesOfRingIds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 18, column: 25, text: 'get(members, ring) ?? installed == installed' },
-  /* 1 */ { kind: 'assert', file, line: 19, column: 19, text: 'get(last, node) ?? 0 < ring.seq' },
-  /* 2 */ { kind: 'assign', file, line: 20, column: 5, text: 'members[ring] := installed', field: 'members' },
-  /* 3 */ { kind: 'assign', file, line: 21, column: 5, text: 'last[node] := ring.seq', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 25, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 5 */ { kind: 'assign', file, line: 26, column: 5, text: 'members := { ring: nodes for ring, nodes in members where ring.rep != node }', field: 'members' },
+  /* 0 */ { kind: 'assert', file, line: 20, column: 25, text: 'get(members, ring) ?? installed == installed' },
+  /* 1 */ { kind: 'assert', file, line: 21, column: 19, text: 'get(last, node) ?? 0 < ring.seq' },
+  /* 2 */ { kind: 'assign', file, line: 22, column: 5, text: 'members[ring] := installed', field: 'members' },
+  /* 3 */ { kind: 'assign', file, line: 23, column: 5, text: 'last[node] := ring.seq', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 27, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 28, column: 5, text: 'members := { ring: nodes for ring, nodes in members where ring.rep != node }', field: 'members' },
+  /* 6 */ { kind: 'assign', file, line: 32, column: 5, text: 'last[node] := max([0] + [ring.seq for ring in keys(members) where ring.rep == node])', field: 'last' },
 ]
 
 const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
@@ -132,7 +162,7 @@ export const RingIds: Machine<RingIdsConfig, RingIdsState> = {
   state: rulesOfRingIds.state,
   timers: [],
   receives: [],
-  hears: [InstalledShape, StateLostShape, UnrecordedShape],
+  hears: [InstalledShape, StateLostShape, SaveLostShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfRingIds,
@@ -224,12 +254,12 @@ const settingsOfKept: Settings<KeptConfig> = {
 }
 
 const sitesOfKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 107, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'members := members - { node }', field: 'members' },
-  /* 2 */ { kind: 'assign', file, line: 96, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 3 */ { kind: 'assign', file, line: 97, column: 5, text: 'members[node] := installed', field: 'members' },
-  /* 4 */ { kind: 'assign', file, line: 100, column: 5, text: 'all := all + { node }', field: 'all' },
-  /* 5 */ { kind: 'assert', file, line: 102, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
+  /* 0 */ { kind: 'assign', file, line: 113, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 114, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 2 */ { kind: 'assign', file, line: 102, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 3 */ { kind: 'assign', file, line: 103, column: 5, text: 'members[node] := installed', field: 'members' },
+  /* 4 */ { kind: 'assign', file, line: 106, column: 5, text: 'all := all + { node }', field: 'all' },
+  /* 5 */ { kind: 'assert', file, line: 108, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
 ]
 
 const rulesOfKept: Rules<KeptConfig, KeptState> = {
