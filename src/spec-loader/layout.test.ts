@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
 import { expect, test } from 'vitest'
 import { readSources, shippedFolder } from './load.ts'
 
@@ -27,4 +29,30 @@ test('the specs of resources take tasks, statuses, exit codes and roles by their
       text.split('\n').flatMap((line, at) => (hasBareValue(line) ? `${file}:${at + 1}:${line}` : [])),
     )
   expect(found).toEqual([])
+})
+
+/** The modules and folders that a section of spec/README.md links to. */
+function linkedIn(heading: string): (module: string) => boolean {
+  const page = readFileSync(path.join(shippedFolder(), 'README.md'), 'utf8')
+  const section = page.split('\n## ').find(one => one.startsWith(heading)) ?? ''
+  const links = new Set([...section.matchAll(/\]\(([\w/.-]+)\)/g)].map(one => one[1]))
+  return module => links.has(`${module}.mu`) || links.has(path.posix.dirname(module))
+}
+
+test('the map in spec/README.md has every protocol file of spec/cluster', () => {
+  const isLinked = linkedIn('The files of `cluster`')
+  const modules = readSources(shippedFolder())
+    .map(one => one.module)
+    .filter(module => /^cluster\/(?!(?:models|mutants|scenarios)\/)/.test(module))
+  expect(modules.length).toBeGreaterThan(50)
+  expect(modules.filter(module => !isLinked(module))).toEqual([])
+})
+
+test('the list of what the gate trusts has every module that the gate uses', () => {
+  const isLinked = linkedIn('What the gate trusts')
+  const used = readSources(shippedFolder())
+    .filter(({ module }) => /^cluster\/gate(?:\/|$)/.test(module))
+    .flatMap(({ text }) => text.match(/(?<=^use )[\w/-]+/gm) ?? [])
+  expect(used.length).toBeGreaterThan(20)
+  expect(used.filter(module => !isLinked(module))).toEqual([])
 })
