@@ -3,7 +3,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseSegmentName } from '../../src/trace/segments.ts'
 import { report } from '../checker/traces/report.ts'
-import { judge } from './judge.ts'
+import { checkTraces } from './check-traces.ts'
 
 /** The verdict on a run that breaks an assumption of the models on purpose. */
 export interface ExpectedVerdict {
@@ -37,7 +37,7 @@ export async function recheckFiles(
   files: readonly string[],
   { expected, mixed = false }: RecheckOptions = {},
 ): Promise<string[]> {
-  const judgement = await judge({ files, mixed }).catch((error: Error) => error)
+  const judgement = await checkTraces({ files, mixed }).catch((error: Error) => error)
   // The other scenarios of the suite still get their results.
   if (!('judgement' in judgement)) return [`the recheck of ${files[0]} has crashed: ${judgement.stack}`]
   const text = report(judgement).trim()

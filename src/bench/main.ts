@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { checkCapture, wireLawsOf } from '../../conformance/checker/captures/judge.ts'
+import { checkCapture, wireMachinesOf } from '../../conformance/checker/captures/check.ts'
 import { openCorpus } from '../../conformance/suites/corpus.ts'
 import { benchBesidePacemaker } from '../../conformance/suites/figures/figures.ts'
 import type { AnyMachine, Context, Input, Named } from '../core/machine.ts'
@@ -141,18 +141,18 @@ async function captures(): Promise<void> {
   const corpus = openCorpus(undefined)
   const folder = path.join(corpus.folder, 'corosync', 'captures')
   const { program } = await loadSpecs()
-  const laws = program && (await wireLawsOf(program))
-  if (!laws) throw new Error('the specs have errors')
+  const machines = program && (await wireMachinesOf(program))
+  if (!machines) throw new Error('the specs have errors')
   const files = readdirSync(folder).filter(name => /\.pcap(ng)?(\.gz)?$/.test(name))
   const [largest] = files
     .map(name => ({ name, bytes: readFileSync(path.join(folder, name)) }))
     .sort((a, b) => b.bytes.length - a.bytes.length)
   corpus.remove()
   if (!largest) throw new Error(`${folder} has no captures`)
-  const { datagrams } = checkCapture(readCapture(largest.bytes), laws)
+  const { datagrams } = checkCapture(readCapture(largest.bytes), machines)
   const times = 10
   const seconds = cpu(() => {
-    for (let i = 0; i < times; i++) checkCapture(readCapture(largest.bytes), laws)
+    for (let i = 0; i < times; i++) checkCapture(readCapture(largest.bytes), machines)
   })
   line(
     `${largest.name}, ${datagrams} datagrams, read and checked`,

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { conform } from '../../conformance/checker/traces/conform.ts'
-import { lawsOf } from '../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../conformance/checker/traces/linked-release.ts'
 import { loadSpecs } from '../spec-loader/load.ts'
 import { benchCluster, benchMessage } from './cluster.ts'
 
@@ -16,14 +16,14 @@ const rings = {
 export async function benchReplay(line: (what: string, value: string) => void): Promise<void> {
   const { program } = await loadSpecs()
   if (!program) throw new Error('the specs have errors')
-  const laws = await lawsOf(program)
+  const release = await linkRelease(program)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-replay-'))
   try {
     for (const [what, { rate, milliseconds }] of Object.entries(rings)) {
       const { files, bytes } = await record(folder, rate, milliseconds)
       const replay = () => {
         const before = process.cpuUsage()
-        const { judgement, events } = conform(files, laws)
+        const { judgement, events } = conform(files, release)
         if (judgement !== 'accepted') throw new Error(`the replay is ${judgement}`)
         const { user, system } = process.cpuUsage(before)
         return { events, seconds: (user + system) / 1e6 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { conform } from '../../conformance/checker/traces/conform.ts'
-import { lawsOf } from '../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../conformance/checker/traces/linked-release.ts'
 import { type CorosyncConf, readCorosyncConf } from '../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../formats/print-conf.ts'
 import { onLoopback } from '../launch/cluster.ts'
@@ -226,6 +226,6 @@ describe('muster quorum --watch', () => {
   })
   test('the traces of all these runs are accepted', async () => {
     const traces = [1, 2].map(id => `${stateOf(id)}.jsonl`)
-    expect(conform(traces, await lawsOf(program))).toMatchObject({ judgement: 'accepted' })
+    expect(conform(traces, await linkRelease(program))).toMatchObject({ judgement: 'accepted' })
   })
 })

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { conform } from '../../conformance/checker/traces/conform.ts'
-import { lawsOf } from '../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../conformance/checker/traces/linked-release.ts'
 import type { NodeId } from '../core/machine.ts'
 import { readCorosyncConf } from '../formats/corosync-conf.ts'
 import { onLoopback } from '../launch/cluster.ts'
@@ -302,7 +302,7 @@ describe('clients of process groups on three nodes', () => {
     await all[1].client.close()
     await until(() => all[0].said().at(-1) === '[1:1 3:3] -[2:2 procdown] +[]')
     await stopNodes(traced)
-    const judged = conform(ids.map(traceOf), await lawsOf(program))
+    const judged = conform(ids.map(traceOf), await linkRelease(program))
     expect(judged).toMatchObject({ judgement: 'accepted', lives: 3, crashes: 0 })
   })
 })

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, describe, expect, test } from 'vitest'
 import { conform } from '../../conformance/checker/traces/conform.ts'
-import { lawsOf } from '../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../conformance/checker/traces/linked-release.ts'
 import type { NodeId } from '../core/machine.ts'
 import { readCorosyncConf } from '../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../formats/print-conf.ts'
@@ -141,7 +141,7 @@ async function statusOf({ of }: Cluster, id: NodeId): Promise<Status> {
 async function stopAndCheck({ nodes, traces }: Cluster, lives: number, crashes: number, model?: string): Promise<void> {
   for (const one of people.splice(0)) await one.client.close()
   for (const node of nodes) await node.stop()
-  const judged = conform(traces, await lawsOf(program, model))
+  const judged = conform(traces, await linkRelease(program, model))
   expect(judged).toMatchObject({ judgement: 'accepted', lives, crashes })
   expect(judged.properties).toEqual(expect.arrayContaining(['Synchrony', 'StampOrder', 'SameVerdict']))
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { conform } from '../../conformance/checker/traces/conform.ts'
-import { lawsOf } from '../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../conformance/checker/traces/linked-release.ts'
 import { random } from '../core/random.ts'
 import { readCorosyncConf } from '../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../formats/print-conf.ts'
@@ -136,7 +136,11 @@ describe('a cluster of processes', () => {
       [2, 0, true, 3],
       [3, 1, true, 3],
     ])
-    expect(conform(ran.traces, await lawsOf(program))).toMatchObject({ judgement: 'accepted', lives: 4, crashes: 1 })
+    expect(conform(ran.traces, await linkRelease(program))).toMatchObject({
+      judgement: 'accepted',
+      lives: 4,
+      crashes: 1,
+    })
   })
 })
 

@@ -4,7 +4,7 @@ import path from 'node:path'
 import fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { conform } from '../../conformance/checker/traces/conform.ts'
-import { lawsOf } from '../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../conformance/checker/traces/linked-release.ts'
 import type { NodeId } from '../core/machine.ts'
 import { random } from '../core/random.ts'
 import type { Node } from '../core/stack.ts'
@@ -70,7 +70,7 @@ describe('a simulated cluster', () => {
     )
   })
 
-  test('records traces that the judge accepts, crashes and lost effects included', async () => {
+  test('records traces that the trace checker accepts, crashes and lost effects included', async () => {
     // Between a new ring and the last member's nodeinfo a node still shows the verdict of the old one, as corosync does.
     const text = `use corosync/models/nodes: Three
       model Watched of Three {
@@ -80,7 +80,7 @@ describe('a simulated cluster', () => {
     const more = { module: 'models/watched', file: 'spec/models/watched.mu', text }
     const { program } = await loadSpecs(undefined, [more])
     if (!program) throw new Error('the model is wrong')
-    const laws = await lawsOf(program, 'Watched')
+    const release = await linkRelease(program, 'Watched')
     for (let seed = 1; seed <= usually(1); seed++) {
       const { traces } = faulty([1, 2, 3], seed)
       const files = [...traces].map(([node, lines]) => {
@@ -88,7 +88,7 @@ describe('a simulated cluster', () => {
         writeFileSync(file, lines.map(line => `${line}\n`).join(''))
         return file
       })
-      expect(conform(files, laws)).toMatchObject({ judgement: 'accepted', nodes: [1, 2, 3] })
+      expect(conform(files, release)).toMatchObject({ judgement: 'accepted', nodes: [1, 2, 3] })
     }
   })
 

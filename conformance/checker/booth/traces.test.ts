@@ -12,14 +12,14 @@ import { fromDatagram, toDatagram } from '../../../src/runtime/tickets/messages.
 import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
 import { linkMachines } from '../../../src/spec-loader/load.ts'
 import { conform } from '../traces/conform.ts'
-import { lawsOf } from '../traces/laws.ts'
+import { linkRelease } from '../traces/linked-release.ts'
 import { report } from '../traces/report.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-booth-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 const { program } = await loadDaemonSpecs()
 if (!program) throw new Error('the specs have errors')
-const [machineOf, laws] = [await linkMachines(program), await lawsOf(program)]
+const [machineOf, release] = [await linkMachines(program), await linkRelease(program)]
 const text = 'site = 10.0.0.1\nsite = 10.0.0.2\narbitrator = 10.0.0.3\nticket = shop\nacquire-after = 60\n'
 const conf = readBoothConf(text, 'booth.conf').conf as BoothConf
 const ids = conf.members.map(one => one.id as number)
@@ -62,7 +62,7 @@ function takenOver(ms: number, fate: 'paused' | 'killed', timed = false): string
   if (fate === 'paused') hosts[0].fire('Ticket', rec({ kind: 'expires' }))
   const files = ids.map(id => path.join(folder, `${id}.jsonl`))
   for (const [i, file] of files.entries()) writeFileSync(file, `${lines[i]?.join('\n')}\n`)
-  return report(conform(files, laws))
+  return report(conform(files, release))
 }
 
 test.each(['paused', 'killed'] as const)('the grant of an owner that is %s counts until its lease ends', fate => {

@@ -1,10 +1,10 @@
 import pc from 'picocolors'
-import type { CaptureJudgement } from './judge.ts'
+import type { CaptureJudgement } from './check.ts'
 import { reportKnet } from './knet/report.ts'
 
 /** Formats the verdict on one capture as the command prints it. */
 export function reportCapture(one: CaptureJudgement & { readonly file: string }): string {
-  const { file, datagrams, nodes, laws, notes, addresses } = one
+  const { file, datagrams, nodes, laws: monitor, notes, addresses } = one
   const extent = `${datagrams} datagrams of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`
   const lines: string[] = []
   switch (one.judgement) {
@@ -15,12 +15,12 @@ export function reportCapture(one: CaptureJudgement & { readonly file: string })
       lines.push(`${pc.yellow('undetermined')}: ${file}: ${one.reasons.join('; ')}`)
       break
     case 'rejected': {
-      const { packet, time, after, node, way, kind, what, law, site, led } = one.rejection
+      const { packet, time, after, node, way, kind, what, law: property, site, led } = one.rejection
       const from = node === undefined ? '' : ` from ${addresses?.[node] ?? `node ${node}`}`
       lines.push(
         `${pc.red('rejected')}: ${file}: packet ${packet}, ${stamp(time)}, ${seconds(after)}: ${kind}${from}, ${way}`,
         `  ${what}`,
-        `  property ${law}${site ? ` ${site.file}:${site.line}:${site.column}: ${site.text}` : ''}`,
+        `  property ${property}${site ? ` ${site.file}:${site.line}:${site.column}: ${site.text}` : ''}`,
       )
       if (led.length > 0) lines.push('  preceding events:')
       for (const before of led) lines.push(`    packet ${before.packet}, ${seconds(before.after)}: ${before.what}`)
@@ -35,7 +35,7 @@ export function reportCapture(one: CaptureJudgement & { readonly file: string })
         .join(', ')}`,
     )
   if (one.knet) lines.push(...reportKnet(one.knet).map(line => `  ${line}`))
-  lines.push(`  checked against: ${laws}`)
+  lines.push(`  checked against: ${monitor}`)
   for (const note of notes) lines.push(`  not checked: ${note}`)
   return `${lines.join('\n')}\n`
 }

@@ -41,8 +41,8 @@ const expected: Readonly<Record<string, string>> = {
   votesMakeQuorate: 'quorum: the members have the votes that the configuration requires',
 }
 
-export function expectedBy(law: string): string {
-  return expected[law] ?? 'a line that is consistent with the spec'
+export function expectedBy(property: string): string {
+  return expected[property] ?? 'a line that is consistent with the spec'
 }
 
 /** The names of the properties that have an explanation. */

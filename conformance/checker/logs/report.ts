@@ -1,10 +1,10 @@
 import pc from 'picocolors'
 import { plain } from '../../../src/report/escape.ts'
-import type { LogJudgement, LogPlace } from './judge.ts'
+import type { LogJudgement, LogPlace } from './check.ts'
 
 /** Formats the result of a log check as the command prints it. */
 export function reportLogs(one: LogJudgement): string {
-  const { judged, lines: read, nodes, laws, notes } = one
+  const { judged, lines: read, nodes, laws: monitor, notes } = one
   const extent = `${judged} line${judged === 1 ? '' : 's'} of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`
   const lines: string[] = []
   switch (one.judgement) {
@@ -15,18 +15,18 @@ export function reportLogs(one: LogJudgement): string {
       lines.push(`${pc.yellow('undetermined')}: ${one.reasons.map(plain).join('; ')}`)
       break
     case 'rejected': {
-      const { law, site, expected, led } = one.rejection
+      const { law: property, site, expected, led } = one.rejection
       lines.push(
         `${pc.red('rejected')}: ${sayPlace(one.rejection)}`,
         `  expected: ${expected}`,
-        `  property ${law}${site ? ` ${site.file}:${site.line}:${site.column}: ${site.text}` : ''}`,
+        `  property ${property}${site ? ` ${site.file}:${site.line}:${site.column}: ${site.text}` : ''}`,
       )
       if (led.length > 0) lines.push('  preceding events:')
       for (const before of led) lines.push(`    ${sayPlace(before)}`)
       lines.push(`  accepted before it: ${extent}`)
     }
   }
-  lines.push(`  checked against: ${laws}`)
+  lines.push(`  checked against: ${monitor}`)
   for (const note of notes) lines.push(`  not checked: ${note}`)
   return `${lines.join('\n')}\n`
 }

@@ -3,7 +3,7 @@ import { LogLaws } from '../../../gen/totem/properties/logs.ts'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { survey } from '../../../src/diagnose/survey.ts'
 import { textOf } from '../../suites/logs/recorded.ts'
-import { judgeLogs } from './judge.ts'
+import { checkLogs } from './check.ts'
 import { linesOf, logsOf, type Said } from './testing/logs.ts'
 
 /** corosync writes both numbers of a ring id in hexadecimal. Everywhere else, node ids are decimal. */
@@ -21,11 +21,11 @@ const boot: Said[] = [
   'TOTEM A new membership (1a.5) was formed. Members joined: 26',
   'QUORUM Members[1]: 26',
 ]
-const judge = (said: readonly Said[]) => judgeLogs(logsOf({ 26: said }), LogLaws as AnyMachine)
+const verdictOf = (said: readonly Said[]) => checkLogs(logsOf({ 26: said }), LogLaws as AnyMachine)
 
 test('a ring whose lowest node is 10 is called a, and its logs are accepted', async () => {
-  expect(await judge([...boot, ...joined('a.d')])).toMatchObject({ judgement: 'accepted' })
-  expect(await judge([...boot, ...joined('10.d')])).toMatchObject({ rejection: { law: 'lowestIsRep' } })
+  expect(await verdictOf([...boot, ...joined('a.d')])).toMatchObject({ judgement: 'accepted' })
+  expect(await verdictOf([...boot, ...joined('10.d')])).toMatchObject({ rejection: { law: 'lowestIsRep' } })
 })
 
 test('a node is known by the ring that it loads', async () => {

@@ -51,7 +51,7 @@ export class Causality {
     if (link?.canArrive(hash)) return 0
     const sender = stretches.get(from)
     if (mode === 'aligning' && (!sender || sender.phase === 'ended')) return 0
-    if (!sender || isExcused || mode === 'aligning' || sender.laws !== receiver.laws) return patience[mode]
+    if (!sender || isExcused || mode === 'aligning' || sender.release !== receiver.release) return patience[mode]
     if (this.#isRecordedAt(sender, link, time + receiver.offset)) return Infinity
     if (
       mode !== 'first' ||
@@ -87,7 +87,7 @@ export class Causality {
       this.isInDoubt = true
       this.#unverifiedAt = receiver.time + receiver.offset
       this.#heardAt.set(from, this.#unverifiedAt)
-      if (sender?.phase === 'running' && sender !== receiver && sender.laws === receiver.laws) this.unmatched++
+      if (sender?.phase === 'running' && sender !== receiver && sender.release === receiver.release) this.unmatched++
       return false
     }
     const isWhole = sender.phase === 'running' && (this.#hasWholePast(sender) || link.isEstablished)

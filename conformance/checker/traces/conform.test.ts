@@ -6,21 +6,21 @@ import type { AnyMachine } from '../../../src/core/machine.ts'
 import { loadSpecs } from '../../../src/spec-loader/load.ts'
 import { usually } from '../../../src/testing/random.ts'
 import { boots, simulateRun, stops } from '../../suites/traces/simulate-run.ts'
-import { conform, type Laws } from './conform.ts'
-import { lawsOf } from './laws.ts'
+import { conform, type Release } from './conform.ts'
+import { linkRelease } from './linked-release.ts'
 
 type Lines = Map<number, string[]>
 
 let folder: string
-let laws: Laws
+let release: Release
 let run: Lines
 beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'muster-conform-'))
   const { program } = await loadSpecs()
   if (!program) throw new Error('the shipped specs have errors')
-  laws = await lawsOf(program)
+  release = await linkRelease(program)
   const hash = (name: string) => [...program.modules.values()].flatMap(m => m.machines).find(m => m.name === name)?.hash
-  const machineOf = (name: string) => laws.machineOf(name, hash(name) as string) as AnyMachine
+  const machineOf = (name: string) => release.machineOf(name, hash(name) as string) as AnyMachine
   const lines = simulateRun(machineOf, {
     nodes: 3,
     seed: 7,
@@ -32,14 +32,14 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 let count = 0
 /** Checks these traces, with one file for each node. */
-function judge(lines: Lines, mixed = false) {
+function verdictOf(lines: Lines, mixed = false) {
   const place = path.join(folder, String(count++))
   const files = [...lines].map(([node, text]) => {
     const file = `${place}-${node}.jsonl`
     writeFileSync(file, `${text.join('\n')}\n`)
     return file
   })
-  return conform(files, { ...laws, mixed })
+  return conform(files, { ...release, mixed })
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: tests take lines apart
@@ -61,7 +61,7 @@ function tampered(
 
 describe('validating a recorded run', () => {
   it('accepts what was recorded, a crash and a restart included', () => {
-    const judgement = judge(run)
+    const judgement = verdictOf(run)
     expect(judgement).toMatchObject({ judgement: 'accepted', nodes: [1, 2, 3], lives: 4, crashes: 1, unverified: 0 })
     const events = [...run.values()].flat().filter(line => line.includes('"input"')).length
     expect(judgement.events).toBe(events)
@@ -97,15 +97,15 @@ describe('validating a recorded run', () => {
         .map(({ line }) => line)
         .join('\n'),
     )
-    expect(conform([one], laws)).toMatchObject({ judgement: 'accepted', lives: 4 })
+    expect(conform([one], release)).toMatchObject({ judgement: 'accepted', lives: 4 })
 
     const own = run.get(3) as string[]
     const second = own.findLastIndex(line => line.includes('"muster"'))
     const lives = [own.slice(second), own.slice(0, second), run.get(2) as string[], run.get(1) as string[]]
     const files = lives.map((lines, i) => path.join(folder, `life-${i}-${lines.length}.jsonl`))
     for (const [i, file] of files.entries()) writeFileSync(file, (lives[i] as string[]).join('\n'))
-    expect(conform(files, laws)).toMatchObject({ judgement: 'accepted', lives: 4 })
-    const twice = conform([...files, files[2] as string], laws)
+    expect(conform(files, release)).toMatchObject({ judgement: 'accepted', lives: 4 })
+    const twice = conform([...files, files[2] as string], release)
     expect(twice).toMatchObject({ judgement: 'undetermined', reasons: ['incarnation 0 of node 2 appears twice'] })
   })
 
@@ -116,10 +116,10 @@ describe('validating a recorded run', () => {
     const own = run.get(3) as string[]
     const again = own.slice(from(own))
     const later = again.map(line => line.replace(/"time":([\d.]+)/, (_, time) => `"time":${Number(time) + 10_000}`))
-    const judgement = judge(new Map([[3, [...own, ...later]]]))
+    const judgement = verdictOf(new Map([[3, [...own, ...later]]]))
     expect(judgement.judgement).toBe('accepted')
     expect(judgement.notes.filter(note => note.startsWith('node 3 restarts with lost or stale'))).toHaveLength(1)
-    expect(judge(new Map([[3, [...own, ...again]]]))).toMatchObject({
+    expect(verdictOf(new Map([[3, [...own, ...again]]]))).toMatchObject({
       judgement: 'undetermined',
       reasons: [expect.stringContaining('appears twice')],
     })
@@ -129,7 +129,7 @@ describe('validating a recorded run', () => {
     const own = run.get(3) as string[]
     const later = own.map(line => line.replace(/"time":([\d.]+)/, (_, time) => `"time":${Number(time) + 10_000}`))
     expect(
-      judge(
+      verdictOf(
         new Map([
           [4, later],
           [3, own],
@@ -145,7 +145,7 @@ describe('validating a recorded run', () => {
     const own = run.get(3) as string[]
     const cut = own.toSpliced(3, own.findLastIndex(line => line.includes('"muster"')) - 3)
     for (const others of [run, []])
-      expect(judge(new Map(others).set(3, cut))).toMatchObject({
+      expect(verdictOf(new Map(others).set(3, cut))).toMatchObject({
         judgement: 'accepted',
         gaps: expect.arrayContaining([expect.objectContaining({ why: 'it went down, and its last steps are lost' })]),
       })
@@ -157,11 +157,11 @@ describe('validating a recorded run', () => {
     const last = torn.splice(second).slice(0, 1)
     torn.push((torn.pop() as string).slice(0, 50), ...last)
     // What the cut-off event sent has reached the others, so only this node's trace is checked.
-    expect(judge(new Map([[3, torn]]))).toMatchObject({ judgement: 'accepted', crashes: 1, lives: 1 })
+    expect(verdictOf(new Map([[3, torn]]))).toMatchObject({ judgement: 'accepted', crashes: 1, lives: 1 })
   })
 
   it('accepts messages from untraced nodes unverified', () => {
-    const judgement = judge(new Map([...run].filter(([node]) => node !== 2)))
+    const judgement = verdictOf(new Map([...run].filter(([node]) => node !== 2)))
     expect(judgement.judgement).toBe('accepted')
     expect(judgement.unverified).toBeGreaterThan(10)
   })
@@ -174,7 +174,7 @@ describe('validating a recorded run', () => {
         e.effects[0].to = [2]
       },
     )
-    const judgement = judge(lines)
+    const judgement = verdictOf(lines)
     expect(judgement).toMatchObject({ judgement: 'rejected', rejection: { node: 2, line: at } })
     expect(judgement.judgement === 'rejected' && judgement.rejection.why).toMatch(
       /differs from the spec in to\.0|the spec expects/,
@@ -194,7 +194,7 @@ describe('validating a recorded run', () => {
         e.input.message.ring.seq += 4
       },
     )
-    const judgement = judge(new Map([[2, token.lines.get(2) as string[]]]))
+    const judgement = verdictOf(new Map([[2, token.lines.get(2) as string[]]]))
     expect(judgement).toMatchObject({
       judgement: 'rejected',
       rejection: {
@@ -219,7 +219,7 @@ describe('validating a recorded run', () => {
         e.digest = '0000000000000000'
       },
     )
-    const judgement = judge(lines)
+    const judgement = verdictOf(lines)
     expect(judgement).toMatchObject({
       judgement: 'rejected',
       rejection: { line: at, site: { kind: 'assign', file: 'spec/votequorum/votequorum.mu', field: 'quorum' } },
@@ -235,7 +235,7 @@ describe('validating a recorded run', () => {
         e.digest = '0000000000000000'
       },
     )
-    expect(judge(lines)).toMatchObject({ judgement: 'rejected', rejection: { line: at, index: 30 } })
+    expect(verdictOf(lines)).toMatchObject({ judgement: 'rejected', rejection: { line: at, index: 30 } })
   })
 
   it('rejects a message that nobody sent, and one with another content', () => {
@@ -243,11 +243,11 @@ describe('validating a recorded run', () => {
     const forged = tampered(3, isJoin, e => {
       e.input.message.ringSeq += 100
     })
-    expect(judge(forged.lines)).toMatchObject({
+    expect(verdictOf(forged.lines)).toMatchObject({
       judgement: 'rejected',
       rejection: { node: 3, line: forged.at, why: 'node 2 has sent no such message to node 3' },
     })
-    expect(judge(forged.lines, true)).toMatchObject({ judgement: 'rejected', rejection: { line: forged.at } })
+    expect(verdictOf(forged.lines, true)).toMatchObject({ judgement: 'rejected', rejection: { line: forged.at } })
   })
 
   it('takes messages of a node from before and after its trace, and names the gap', () => {
@@ -255,8 +255,8 @@ describe('validating a recorded run', () => {
     const second = own.findLastIndex(line => !line.includes('"input"'))
     for (const part of [own.slice(0, second), own.slice(second)]) {
       const lines = new Map(run).set(3, part)
-      expect(judge(lines)).toMatchObject({ judgement: 'accepted', gaps: [{ node: 3 }], runtime: { duplicated: 0 } })
-      expect(judge(lines).unverified).toBeGreaterThan(0)
+      expect(verdictOf(lines)).toMatchObject({ judgement: 'accepted', gaps: [{ node: 3 }], runtime: { duplicated: 0 } })
+      expect(verdictOf(lines).unverified).toBeGreaterThan(0)
     }
   })
 
@@ -294,7 +294,7 @@ describe('validating a recorded run', () => {
     ],
   ])('rejects %s', (_, edit, why) => {
     const { lines, at } = tampered(1, e => e.index === 20, edit)
-    const judgement = judge(lines)
+    const judgement = verdictOf(lines)
     expect(judgement).toMatchObject({ judgement: 'rejected', rejection: { line: at } })
     expect(judgement.judgement === 'rejected' && judgement.rejection.why).toContain(why)
   })
@@ -307,7 +307,7 @@ describe('validating a recorded run', () => {
         e.input.kept.Evs.stored -= 4
       },
     )
-    expect(judge(lines)).toMatchObject({
+    expect(verdictOf(lines)).toMatchObject({
       judgement: 'rejected',
       rejection: { node: 3, line: at, index: 0, incarnation: 1 },
     })
@@ -318,22 +318,22 @@ describe('validating a recorded run', () => {
         delete e.input.kept
       },
     )
-    expect(judge(forgot.lines)).toMatchObject({ judgement: 'rejected', rejection: { node: 3, line: forgot.at } })
+    expect(verdictOf(forgot.lines)).toMatchObject({ judgement: 'rejected', rejection: { node: 3, line: forgot.at } })
   })
 
   it('is undetermined about another version of a machine, and about a file that is not a trace', () => {
     const own = (run.get(1) as string[]).map(line => line.replace(/"hash":"[0-9a-f]+"/, '"hash":"1234"'))
-    const other = judge(new Map([[1, own]]))
+    const other = verdictOf(new Map([[1, own]]))
     expect(other).toMatchObject({
       judgement: 'undetermined',
       reasons: [expect.stringContaining('another text of Evs')],
     })
-    expect(judge(new Map([[1, ['hello']]]))).toMatchObject({
+    expect(verdictOf(new Map([[1, ['hello']]]))).toMatchObject({
       judgement: 'undetermined',
       diagnostics: [{ code: 'TR001' }],
     })
     expect(
-      judge(new Map([[1, [...(run.get(1) as string[]).slice(0, 9), '{}', ...(run.get(1) as string[]).slice(9)]]])),
+      verdictOf(new Map([[1, [...(run.get(1) as string[]).slice(0, 9), '{}', ...(run.get(1) as string[]).slice(9)]]])),
     ).toMatchObject({
       judgement: 'undetermined',
       diagnostics: [{ code: 'TR003', span: { line: 10 } }],
@@ -342,7 +342,7 @@ describe('validating a recorded run', () => {
 
   it('is undetermined about a configuration that the spec refuses', () => {
     const own = (run.get(1) as string[]).map(line => line.replace('"peers":[1,2,3]', '"peers":[2,3]'))
-    expect(judge(new Map([[1, own]]))).toMatchObject({
+    expect(verdictOf(new Map([[1, own]]))).toMatchObject({
       judgement: 'undetermined',
       reasons: [expect.stringContaining('not in the nodelist')],
     })
@@ -352,7 +352,7 @@ describe('validating a recorded run', () => {
     // A trailing space forces a full parse and validation of the line, without moving its columns.
     const spaced = (lines: Lines) => new Map([...lines].map(([node, own]) => [node, own.map(line => `${line} `)]))
     const both = (lines: Lines) => {
-      const [whole, other] = [judge(lines), judge(spaced(lines))]
+      const [whole, other] = [verdictOf(lines), verdictOf(spaced(lines))]
       const unnamed = (one: object) => JSON.stringify(one).replaceAll(/[^"]*\/\d+-(\d\.jsonl)/g, '$1')
       expect(unnamed(whole)).toBe(unnamed(other))
       return whole.judgement
@@ -377,7 +377,7 @@ describe('validating a recorded run', () => {
   })
 
   it('checks the properties of the model over all nodes', () => {
-    const model = { ...laws, judgeOf: () => onlyOnce }
+    const model = { ...release, checkerOf: () => onlyOnce }
     let installed = 0
     const onlyOnce = {
       properties: () => ['twice'],
@@ -389,7 +389,7 @@ describe('validating a recorded run', () => {
       down: () => undefined,
     }
     const files = [...run.keys()].map(node => path.join(folder, `0-${node}.jsonl`))
-    expect(conform(files, model as Laws)).toMatchObject({
+    expect(conform(files, model as Release)).toMatchObject({
       judgement: 'rejected',
       rejection: { why: 'twice does not hold after this event: a second ring' },
     })

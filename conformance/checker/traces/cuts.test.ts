@@ -9,12 +9,12 @@ import { recordings } from '../../suites/traces/recordings.ts'
 import { resources } from '../../suites/traces/setups.ts'
 import { boots, simulateRun, stops } from '../../suites/traces/simulate-run.ts'
 import { conform } from './conform.ts'
-import { lawsOf } from './laws.ts'
+import { linkRelease } from './linked-release.ts'
 import { report } from './report.ts'
 import { judged } from './testing/runs.ts'
 
 const { program } = await loadDaemonSpecs()
-const [laws, machineOf] = [await lawsOf(program), await linkMachines(program)]
+const [release, machineOf] = [await linkRelease(program), await linkMachines(program)]
 const origin = 100_000
 
 const plans = {
@@ -59,7 +59,7 @@ function check(nodes, keeps, { skews = [], ...window } = {}) {
   )
   return judged(
     files.filter(lines => lines.length > 0),
-    names => conform(names, laws, window),
+    names => conform(names, release, window),
   )
 }
 

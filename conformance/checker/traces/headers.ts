@@ -4,11 +4,11 @@ import type { Header } from '../../../src/trace/format.ts'
 import { decodeSnapshot } from '../../../src/trace/snapshot.ts'
 import { decode, show } from '../../../src/trace/values.ts'
 import type { Opened } from './incarnation.ts'
-import type { Laws } from './laws.ts'
+import type { Release } from './linked-release.ts'
 
 /** The release that has all machines of a header, if any has. */
-export function releaseOf({ machines }: Header, laws: Laws): Laws | undefined {
-  return [laws, ...(laws.others ?? [])].find(one =>
+export function releaseOf({ machines }: Header, release: Release): Release | undefined {
+  return [release, ...(release.others ?? [])].find(one =>
     machines.every(({ name, hash }) => !('missing' in one.machineOf(name, hash))),
   )
 }
@@ -16,11 +16,11 @@ export function releaseOf({ machines }: Header, laws: Laws): Laws | undefined {
 /** Builds and configures the stack that a header describes. */
 export function nodeOf(
   header: Header,
-  laws: Laws,
+  release: Release,
 ): Omit<Opened, 'header'> | { readonly reasons: readonly string[]; readonly path?: readonly (string | number)[] } {
   const machines: AnyMachine[] = []
   for (const { name, hash } of header.machines) {
-    const machine = laws.machineOf(name, hash)
+    const machine = release.machineOf(name, hash)
     if ('missing' in machine) return { reasons: [machine.missing] }
     machines.push(machine)
   }

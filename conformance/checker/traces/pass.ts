@@ -6,7 +6,7 @@ import type { Event, Header } from '../../../src/trace/format.ts'
 import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
 import { parseSegmentName } from '../../../src/trace/segments.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
-import { noteBroken, sayBroken } from '../broken-laws.ts'
+import { noteBroken, sayBroken } from '../broken-properties.ts'
 import { Alignment, placeOf } from './alignment.ts'
 import { Causality, type Mode } from './causality.ts'
 import { Extent } from './extent.ts'
@@ -17,12 +17,12 @@ import type { Replayed } from './incarnation.ts'
 import { inputs } from './inputs.ts'
 import type { Coverage, Judgement } from './judgement.ts'
 import { noEvents } from './judgement.ts'
-import { Judges } from './judges.ts'
-import type { Laws } from './laws.ts'
 import type { Lessons } from './lessons.ts'
 import { hashOf } from './link.ts'
+import type { Release } from './linked-release.ts'
 import { merge, type Next } from './merge.ts'
 import type { Violation } from './property-checker.ts'
+import { PropertyCheckers } from './property-checkers.ts'
 import { type Refusal, rejectionOf, whyStuck } from './rejection.ts'
 import { runtimeChecker } from './runtime/check.ts'
 import { type Follower, type Located, type Selection, withResults } from './selection.ts'
@@ -47,7 +47,7 @@ const damaged = 'a file is damaged or not a trace'
 
 /** One pass through the merged events. Those before the window are replayed for their state, and reject nothing. */
 export class Pass {
-  readonly #laws: Laws
+  readonly #release: Release
   readonly #lessons: Lessons
   readonly #selection: Selection
   readonly #mode: Mode
@@ -62,28 +62,28 @@ export class Pass {
   readonly #mismatches = new Map<NodeId, string>()
   readonly #inputs = inputs()
   readonly #causality: Causality
-  readonly #judges: Judges
+  readonly #checkers: PropertyCheckers
   readonly #extent: Extent
   readonly #alignment = new Alignment()
   #damage: Diagnostic[] = []
   #steps = 0
 
-  constructor(laws: Laws, lessons: Lessons, selection: Selection, mode: Mode) {
-    this.#laws = laws
+  constructor(release: Release, lessons: Lessons, selection: Selection, mode: Mode) {
+    this.#release = release
     this.#lessons = lessons
     this.#selection = selection
     this.#mode = mode
     this.#since = selection.since ?? -Infinity
     this.#visit = selection.visitor?.()
     this.#follower = selection.follower?.()
-    this.#judges = new Judges(lessons.broken)
+    this.#checkers = new PropertyCheckers(lessons.broken)
     this.#causality = new Causality({
       mode,
-      mixed: laws.mixed === true,
+      mixed: release.mixed === true,
       stretches: this.#stretches,
       onArrival: this.#follower?.arrived,
       isOrdered: ({ header }) =>
-        header.observed === true && keepsOrder(this.#judges.own?.checker.model.world.transport ?? 'datagram'),
+        header.observed === true && keepsOrder(this.#checkers.own?.checker.model.world.transport ?? 'datagram'),
     })
     this.#extent = new Extent(this.#since, this.#causality.traffic)
   }
@@ -152,10 +152,10 @@ export class Pass {
       if (why === undefined) return undefined
       this.#mismatches.set(node, why)
     }
-    const release = releaseOf(header, this.#laws)
-    if (!release) this.#selection.onUnknown?.(header)
-    const laws = release ?? this.#laws
-    const result = nodeOf(header, laws)
+    const found = releaseOf(header, this.#release)
+    if (!found) this.#selection.onUnknown?.(header)
+    const release = found ?? this.#release
+    const result = nodeOf(header, release)
     if ('reasons' in result)
       return this.#undetermined(
         result.reasons.map(reason => `node ${node}: ${reason}`),
@@ -164,7 +164,7 @@ export class Pass {
     const previous = last?.life ? last : last?.previous
     const stretch = newStretch(
       { header, ...result },
-      { at, laws, previous, time, offset: this.#lessons.offsets.get(placeOf(at)) },
+      { at, release, previous, time, offset: this.#lessons.offsets.get(placeOf(at)) },
     )
     if (previous && hasLostState(stretch) && time !== undefined && time <= previous.time) {
       const message = `incarnation ${incarnation} of node ${node} appears twice`
@@ -173,15 +173,15 @@ export class Pass {
     const end = last && this.#close(last, isSameLife ? 'trace' : 'process')
     if (previous) previous.previous = undefined
     this.#stretches.set(node, stretch)
-    return end ?? (this.#mode === 'aligning' ? undefined : this.#prepareJudge(stretch))
+    return end ?? (this.#mode === 'aligning' ? undefined : this.#prepareChecker(stretch))
   }
 
-  #prepareJudge(stretch: Stretch): End | undefined {
-    const stacks = this.#lessons.stacks.get(stretch.laws) ?? []
-    this.#lessons.stacks.set(stretch.laws, stacks)
+  #prepareChecker(stretch: Stretch): End | undefined {
+    const stacks = this.#lessons.stacks.get(stretch.release) ?? []
+    this.#lessons.stacks.set(stretch.release, stacks)
     const { stack } = stretch.node
     if (!stacks.some(one => one.name === stack.name) && stacks.push(stack) > 1) return 'again'
-    this.#judges.prepare(stretch, stacks)
+    this.#checkers.prepare(stretch, stacks)
     return undefined
   }
 
@@ -201,7 +201,7 @@ export class Pass {
     this.#alignment.ends(stretch, this.#stretches.values())
     // The node keeps its state for the rest of the window.
     if (ending === 'window') return undefined
-    const failed = this.#judges.of(stretch)?.down(header.node, !life.stopped())
+    const failed = this.#checkers.of(stretch)?.down(header.node, !life.stopped())
     if (wallTimeOf(stretch) < this.#since) return undefined
     if (ending === 'process' && !life.stopped()) this.#extent.crashes++
     if (failed?.broken) return this.#without(failed, `the end of node ${header.node}`)
@@ -217,18 +217,18 @@ export class Pass {
     stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally, this.#extent.omissions)
     const gap = gapBefore(stretch)
     if (gap) this.#extent.gap(gap)
-    if (gap) this.#judges.forgetOthers(stretch, this.#stretches)
+    if (gap) this.#checkers.forgetOthers(stretch, this.#stretches)
     if (isInWindow && !header.resumes) this.#extent.lives++
     this.#extent.begins(stretch)
     this.#causality.begins(stretch)
-    this.#judges.begins(stretch, gap !== undefined)
-    if (unsaved || stretch.hasLostPast || !isNextStart(stretch)) this.#judges.of(stretch)?.saveLost?.(header.node)
+    this.#checkers.begins(stretch, gap !== undefined)
+    if (unsaved || stretch.hasLostPast || !isNextStart(stretch)) this.#checkers.of(stretch)?.saveLost?.(header.node)
     if (!hasLostState(stretch) || hasMoved(stretch)) return undefined
     const message = `node ${header.node} restarts with lost or stale persistent state at ${placeOf(at)}`
     // The model of a user's own machines has no such fault.
-    if (this.#judges.own) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
+    if (this.#checkers.own) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
     if (isInWindow) this.#extent.notes.add(message)
-    const failed = this.#judges.of(stretch)?.stateLost?.(header.node)
+    const failed = this.#checkers.of(stretch)?.stateLost?.(header.node)
     return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
   }
 
@@ -296,19 +296,19 @@ export class Pass {
       this.#arriving.get(receiver.header.node) as number,
     )
     // A message that equals a recorded one may still have been sent after the end of a trace.
-    if (isVerified && sender?.phase === 'running' && sender.laws === receiver.laws) return
+    if (isVerified && sender?.phase === 'running' && sender.release === receiver.release) return
     if (!isVerified) this.#unverified(from, receiver, isInWindow)
-    this.#judges.of(receiver)?.trusted?.(receiver.time + receiver.offset)
-    this.#judges.forgetOthers(receiver, this.#stretches)
+    this.#checkers.of(receiver)?.trusted?.(receiver.time + receiver.offset)
+    this.#checkers.forgetOthers(receiver, this.#stretches)
   }
 
   #unverified(from: NodeId, receiver: Stretch, isInWindow: boolean): void {
     const sender = this.#stretches.get(from)
     if (isInWindow) this.#extent.unverified++
     if (isInWindow && !sender?.life && !sender?.previous) this.#extent.untraced(from)
-    if (sender?.phase !== 'running') this.#judges.unrecorded(receiver.laws, from, sender !== undefined)
+    if (sender?.phase !== 'running') this.#checkers.unrecorded(receiver.release, from, sender !== undefined)
     if (!sender) return
-    this.#judges.cutHistory(from)
+    this.#checkers.cutHistory(from)
     if (sender.phase === 'pending') sender.hasLostPast = true
   }
 
@@ -323,12 +323,12 @@ export class Pass {
       outside && step && before && { index: event.index, outside, before, step, signals, early },
     )
     this.#follower?.took(next, stretch, signals)
-    const { own } = this.#judges
+    const { own } = this.#checkers
     if (own) {
       if (this.#steps++ === maxSteps) return this.#undetermined([`the run has more than ${maxSteps} events`], [])
       record(own.history, life, event, next.at, replayed)
     }
-    const checker = this.#judges.of(stretch)
+    const checker = this.#checkers.of(stretch)
     const failed =
       checker?.after(event.node, life.state(), signals, event.time + stretch.offset) ??
       (place === 'first' ? checker?.recheck?.() : undefined)
@@ -349,7 +349,7 @@ export class Pass {
   }
 
   #without({ property, why }: Violation, at: string): End {
-    this.#lessons.broken.push({ law: property, why, at })
+    this.#lessons.broken.push({ property, why, at })
     return 'again'
   }
 
@@ -364,12 +364,12 @@ export class Pass {
 
   #verdict(): Judgement {
     const { since, until } = this.#selection
-    const own = this.#judges.own?.verdict(this.#coverage(), this.#since)
+    const own = this.#checkers.own?.verdict(this.#coverage(), this.#since)
     if (this.#damage.length > 0 && own?.judgement !== 'rejected') return this.#undetermined([damaged], this.#damage)
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
       return this.#undetermined([noEvents], [])
     if (own) return own
-    const broken = this.#judges.broken()
+    const broken = this.#checkers.broken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#coverage() }
     return { judgement: 'undetermined', reasons: broken.map(sayBroken), diagnostics: [], ...this.#coverage([]) }
   }
@@ -387,11 +387,11 @@ export class Pass {
     return { judgement: 'undetermined', reasons, diagnostics, ...this.#coverage() }
   }
 
-  #coverage(broken: readonly string[] = this.#judges.broken().map(noteBroken)): Coverage {
+  #coverage(broken: readonly string[] = this.#checkers.broken().map(noteBroken)): Coverage {
     return {
-      ...this.#extent.coverage(this.#stretches, this.#judges.own?.checker.model),
-      properties: this.#judges.properties(),
-      notes: [...broken, ...this.#extent.notes, ...this.#judges.notes()],
+      ...this.#extent.coverage(this.#stretches, this.#checkers.own?.checker.model),
+      properties: this.#checkers.properties(),
+      notes: [...broken, ...this.#extent.notes, ...this.#checkers.notes()],
     }
   }
 }

@@ -1,6 +1,6 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { Node, NodeState } from '../../../src/core/stack.ts'
-import type { BrokenLaw } from '../broken-laws.ts'
+import type { BrokenProperty } from '../broken-properties.ts'
 import type { Rejection } from './judgement.ts'
 
 /** Checks monitors and invariants over all nodes, event by event. */
@@ -11,7 +11,7 @@ export interface PropertyChecker {
   /** Registers a node before its first event. `isReal`: a process has recorded it, and not a simulation of a model. */
   readonly runs?: (node: Node, isReal: boolean) => void
   /** The assertions of monitors that raised a runtime error. The others were still checked. */
-  readonly broken?: () => readonly BrokenLaw[]
+  readonly broken?: () => readonly BrokenProperty[]
   readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Violation | undefined
   /** A node has received a message whose send is not recorded, at this time. */
   readonly trusted?: (time: number) => void

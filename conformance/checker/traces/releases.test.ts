@@ -4,7 +4,7 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
-import { lawsOf } from './laws.ts'
+import { linkRelease } from './linked-release.ts'
 import { conformAcrossReleases } from './releases.ts'
 import { rules } from './runtime/rules.ts'
 
@@ -18,7 +18,7 @@ test('a file that spans an upgrade is checked before and after it', async () => 
     .replace(/"time":([\d.]+)/g, (_, time) => `"time":${Number(time) + 20_000}`)
   const file = path.join(folder, 'upgraded.jsonl')
   writeFileSync(file, before + after)
-  expect(await conformAcrossReleases([file], await lawsOf((await loadDaemonSpecs()).program))).toMatchObject({
+  expect(await conformAcrossReleases([file], await linkRelease((await loadDaemonSpecs()).program))).toMatchObject({
     judgement: 'accepted',
     events: (before + after).match(/"input":/g).length,
     properties: expect.arrayContaining(['GrantsApart']),

@@ -9,7 +9,7 @@ import { openRotating } from '../../../src/runtime/host/trace-rotation.ts'
 import { decodeSnapshot, encodeSnapshot } from '../../../src/trace/snapshot.ts'
 import type { Json } from '../../../src/trace/values.ts'
 import { conform } from './conform.ts'
-import { lawsOf } from './laws.ts'
+import { linkRelease } from './linked-release.ts'
 import { specsOf } from './testing/runs.ts'
 
 const { program, machineOf } = await specsOf(`
@@ -24,7 +24,7 @@ machine Adder {
 }
 stack Adders = Adder
 model Sums { nodes 1 of Adders  world { operator Add(n in 1 .. 2) at any node }  always positive: 1.total >= 0 }`)
-const laws = await lawsOf(program)
+const release = await linkRelease(program)
 const stack = { name: 'Adders', machines: [machineOf('Adder')] }
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-rotation-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -63,14 +63,20 @@ function recorded(name: string, steps: number): [string, string] {
 test('the two files of a trace that was rotated once are checked as a whole, in either order', () => {
   const files = recorded('once', 25)
   for (const given of [files, files.toReversed()])
-    expect(conform(given, laws)).toMatchObject({ judgement: 'accepted', events: 30, lives: 1, crashes: 0, notes: [] })
+    expect(conform(given, release)).toMatchObject({
+      judgement: 'accepted',
+      events: 30,
+      lives: 1,
+      crashes: 0,
+      notes: [],
+    })
 })
 
 test('a long trace stays within its limit, and is replayed from a snapshot with its timers and configuration', () => {
   const files = recorded('long', 500)
   for (const file of files) expect(statSync(file).size).toBeLessThan(limit / 2 + 500)
   for (const given of [files, [files[0]], [files[1]]])
-    expect(conform(given, laws)).toMatchObject({
+    expect(conform(given, release)).toMatchObject({
       judgement: 'accepted',
       gaps: expect.arrayContaining([expect.objectContaining({ why: 'its trace begins while it runs' })]),
     })
@@ -80,11 +86,11 @@ test('an edited snapshot is rejected, one of other types is an error, and a gap 
   const [file] = recorded('edited', 500)
   const text = readFileSync(file, 'utf8')
   copyFileSync(recorded('early', 25)[1], `${file}.1`)
-  expect(JSON.stringify(conform([file, `${file}.1`], laws))).toMatch(/accepted.*a part of its trace is missing/)
+  expect(JSON.stringify(conform([file, `${file}.1`], release))).toMatch(/accepted.*a part of its trace is missing/)
   writeFileSync(file, text.replace('"total":', '"total":1'))
-  expect(conform([file], laws).judgement).toBe('rejected')
+  expect(conform([file], release).judgement).toBe('rejected')
   writeFileSync(file, text.replace('"Used"', '"Gone"'))
-  expect(conform([file], laws)).toMatchObject({ reasons: ['node 1: Adder.phase cannot be "Gone"'] })
+  expect(conform([file], release)).toMatchObject({ reasons: ['node 1: Adder.phase cannot be "Gone"'] })
 })
 
 test('any snapshot is decoded to what it says, or refused at its field', () => {

@@ -7,13 +7,13 @@ import { interpretMachine } from '../../../src/lang/interpret/machine.ts'
 import { createSim } from '../../../src/simulate/sim.ts'
 import { calmLinks } from '../../../src/simulate/sim-net.ts'
 import { conform } from './conform.ts'
-import { lawsOf } from './laws.ts'
+import { linkRelease } from './linked-release.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-stacks-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 /** Clients ask a server again and again; `most` answers may be counted before a property breaks. */
-async function judge(most: number, files: 'one' | 'each', model?: string) {
+async function verdictOf(most: number, files: 'one' | 'each', model?: string) {
   const text = `
 message Ask
 message Answer(n: int)
@@ -71,26 +71,26 @@ model Both {
   for (const { self } of nodes) sim.start(self)
   sim.run(100)
   for (const [name, all] of lines) writeFileSync(name, `${all.join('\n')}\n`)
-  return conform([...lines.keys()], await lawsOf(program, model))
+  return conform([...lines.keys()], await linkRelease(program, model))
 }
 
 describe('a run of nodes with different stacks', () => {
   test.each(['one', 'each'] as const)(
     'is checked against the model that includes all of them (%s file)',
     async files => {
-      expect(await judge(100, files)).toMatchObject({
+      expect(await verdictOf(100, files)).toMatchObject({
         judgement: 'accepted',
         nodes: [3, 7, 9],
         properties: ['few', 'behind'],
       })
-      expect(await judge(5, files)).toMatchObject({
+      expect(await verdictOf(5, files)).toMatchObject({
         judgement: 'rejected',
         rejection: { node: 7, why: expect.stringMatching(/^few does not hold/) },
       })
     },
   )
   test('is not checked against a model that includes only some, with a note', async () => {
-    expect(await judge(100, 'each', 'Alone')).toMatchObject({
+    expect(await verdictOf(100, 'each', 'Alone')).toMatchObject({
       judgement: 'accepted',
       properties: [],
       notes: ['model Alone does not include Servers: no property was checked'],

@@ -8,7 +8,7 @@ import { createSim } from '../../../src/simulate/sim.ts'
 import { calmLinks } from '../../../src/simulate/sim-net.ts'
 import { segmentName } from '../../../src/trace/segments.ts'
 import { conform } from './conform.ts'
-import { lawsOf } from './laws.ts'
+import { linkRelease } from './linked-release.ts'
 import { report } from './report.ts'
 import { judged, specsOf } from './testing/runs.ts'
 
@@ -27,7 +27,7 @@ model Asking {
   always few: 1.got < 10
   always caused: 1.got <= 2.asked
 }`)
-const laws = await lawsOf(program)
+const release = await linkRelease(program)
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-stores-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -70,7 +70,7 @@ function stored(name, segments) {
 
 test("a user's invariant is checked beyond the end of another node's trace, as far as it can be", () => {
   const verdict = ({ lines: [first, second] }, window) =>
-    report(judged([first, second.slice(0, 4)], files => conform(files, laws, window)))
+    report(judged([first, second.slice(0, 4)], files => conform(files, release, window)))
   for (const window of [{}, { since: 8000 }]) expect(verdict(run(12), window)).toMatch(/rejected.*\n.*few/)
   expect(verdict(run(8))).toMatch(/accepted.*few: held\n.*caused: held up to the first gap only/s)
   expect(verdict(run(8), { since: 6000 })).toMatch(/caused: not checked/)
@@ -78,7 +78,7 @@ test("a user's invariant is checked beyond the end of another node's trace, as f
 
 test('overlapping copies of a store count once', () => {
   const files = [...stored('early', run(3).segments), ...stored('late', run(8).segments)]
-  expect(conform(files, laws)).toMatchObject({ judgement: 'accepted', events: 9 })
+  expect(conform(files, release)).toMatchObject({ judgement: 'accepted', events: 9 })
 })
 
 test('a damaged segment leaves only its own time undetermined', () => {
@@ -86,10 +86,10 @@ test('a damaged segment leaves only its own time undetermined', () => {
     'damaged',
     run(8).segments.map((one, i) => ({ ...one, isDamaged: i === 1 })),
   )
-  expect(conform(files, laws)).toMatchObject({
+  expect(conform(files, release)).toMatchObject({
     judgement: 'undetermined',
     events: 6,
     diagnostics: [{ file: files[1] }],
   })
-  expect(conform(files, laws, { since: 6000 }).judgement).toBe('accepted')
+  expect(conform(files, release, { since: 6000 }).judgement).toBe('accepted')
 })

@@ -5,14 +5,14 @@ import { parseSegmentName } from '../../../src/trace/segments.ts'
 import { beginIncarnation, type Incarnation, type Opened } from './incarnation.ts'
 import type { Inputs } from './inputs.ts'
 import type { Gap } from './judgement.ts'
-import type { Laws } from './laws.ts'
+import type { Release } from './linked-release.ts'
 import type { RuntimeChecker } from './runtime/check.ts'
 
 /** Consecutive events of one incarnation of a node. It begins with a start or a snapshot, and may span several files. */
 export interface Stretch extends Opened {
   readonly at: LineLocation
   /** The release whose machines it ran. */
-  readonly laws: Laws
+  readonly release: Release
   /** The node's previous stretch that has events. It is dropped once another follows this one. */
   previous: Stretch | undefined
   phase: 'pending' | 'running' | 'ended'
@@ -27,21 +27,21 @@ export interface Stretch extends Opened {
   hasLostPast: boolean
 }
 
-interface Beginning extends Pick<Stretch, 'at' | 'laws' | 'previous'> {
+interface Beginning extends Pick<Stretch, 'at' | 'release' | 'previous'> {
   /** The time of its first event. */
   readonly time: number | undefined
   /** The offset of its clock, if an earlier pass has measured it. */
   readonly offset: number | undefined
 }
 
-export function newStretch(opened: Opened, { at, laws, previous, time, offset }: Beginning): Stretch {
+export function newStretch(opened: Opened, { at, release, previous, time, offset }: Beginning): Stretch {
   const { clockStep = 0, incarnation } = opened.header
   const isSameClock = previous?.header.incarnation === incarnation && opened.snapshot !== undefined
   const inherited = (previous?.offset ?? 0) + (isSameClock ? 0 : clockStep - (previous?.clockStep ?? 0))
   // A machine may boot with its clock set back.
   const least = previous && time !== undefined ? previous.time + previous.offset - time : -Infinity
   const clocks = { time: time ?? 0, clockStep, offset: Math.max(offset ?? inherited, least) }
-  return { ...opened, ...clocks, at, laws, previous, phase: 'pending', hasLostPast: false }
+  return { ...opened, ...clocks, at, release, previous, phase: 'pending', hasLostPast: false }
 }
 
 /** Whether the node's state folder was lost, replaced or restored from a copy before this stretch. */
@@ -100,9 +100,9 @@ function causeAfter(previous: Stretch, stretch: Stretch): string | undefined {
 /** The replay of a stretch. It begins with the first event, when it is known whether unrecorded steps came before. */
 export function lifeOf(stretch: Stretch, inputs: Inputs): Incarnation {
   if (stretch.life) return stretch.life
-  const { previous, hasLostPast, laws } = stretch
+  const { previous, hasLostPast, release } = stretch
   // A new release may migrate the stored state.
-  const knowsDisk = isNextStart(stretch) && !hasLostPast && previous?.laws === laws
+  const knowsDisk = isNextStart(stretch) && !hasLostPast && previous?.release === release
   stretch.life = beginIncarnation(stretch, knowsDisk ? previous.life?.onDisk() : undefined, inputs)
   return stretch.life
 }

@@ -1,12 +1,12 @@
 import path from 'node:path'
 import { shellWord } from '../../../src/core/shell.ts'
 import { clean } from '../../../src/lang/print-diagnostic.ts'
-import type { JudgedSeries, JudgedTransition } from './judge.ts'
+import type { CheckedSeries, CheckedTransition } from './check.ts'
 
 const maxShown = 8
 
 /** Lists each transition that has actions or differences, and then the verdict. */
-export function reportSeries({ judgement, transitions, notes }: JudgedSeries): string {
+export function reportSeries({ judgement, transitions, notes }: CheckedSeries): string {
   const accepted = transitions.filter(one => one.judgement === 'accepted')
   const idle = new Set(accepted.filter(one => one.planned.length + one.initiated.length === 0))
   const actions = accepted.reduce((sum, one) => sum + one.initiated.length, 0)
@@ -35,7 +35,7 @@ function transitionLines({
   initiated,
   completed,
   differences,
-}: JudgedTransition): readonly string[] {
+}: CheckedTransition): readonly string[] {
   const head = `transition ${number} (${path.basename(input)})`
   if (judgement !== 'accepted')
     return [

@@ -6,7 +6,7 @@ import { openCib } from '../../../src/cli/shared/load-cib.ts'
 import { transitionsIn } from '../../../src/diagnose/transitions.ts'
 import type { Element } from '../../../src/formats/cib/xml.ts'
 import { inputName, seriesIn } from '../../../src/formats/input/series.ts'
-import { checkTransitions, seriesOf } from './judge.ts'
+import { checkTransitions, seriesOf } from './check.ts'
 import { reportSeries } from './report.ts'
 
 const { inputs = [], logs = [] } =

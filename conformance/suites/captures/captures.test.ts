@@ -13,8 +13,8 @@ import { ethernet, ipv4, ipv6, pcap, sll2, tagged, udp } from '../../../src/form
 import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
 import { printed } from '../../../src/testing/printed.ts'
 import { programWith } from '../../../src/testing/shipped.ts'
-import { checkCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
-import { checkCaptureFile } from '../../checker/captures/judge-file.ts'
+import { checkCapture, type WireMachines, wireMachinesOf } from '../../checker/captures/check.ts'
+import { checkCaptureFile } from '../../checker/captures/check-file.ts'
 import { reportCapture } from '../../checker/captures/report.ts'
 import {
   captured,
@@ -30,9 +30,9 @@ import { recordedOf } from './recorded.ts'
 import { captures, checkMutants } from './suite.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-captures-'))
-let laws: WireLaws
+let machines: WireMachines
 beforeAll(async () => {
-  laws = (await wireLawsOf(await programWith('WireLaws', 'Evs'))) as WireLaws
+  machines = (await wireMachinesOf(await programWith('WireLaws', 'Evs'))) as WireMachines
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -237,7 +237,7 @@ describe('muster conform on captures', () => {
       fc.property(fc.array(corruption, { maxLength: 8 }), fc.nat(file.length), (corruptions, size) => {
         const made = Uint8Array.from(file)
         for (const [at, byte] of corruptions) made[at] = byte
-        const judged = checkCaptureFile(made.subarray(0, size), laws)
+        const judged = checkCaptureFile(made.subarray(0, size), machines)
         judgements.add(judged.judgement)
         expect(judged.datagrams).toBeLessThanOrEqual(2 * frames.length)
       }),
@@ -253,7 +253,7 @@ describe('muster conform on captures', () => {
     expect((await conform(good, trace)).exit).toBe(4)
   })
   test('does not reject a multicast from an address that belongs to no known node', () => {
-    const judgement = checkCapture(captured([plain(2, 1, 1, {}, 3), plain(2, 1, 1)]), laws)
+    const judgement = checkCapture(captured([plain(2, 1, 1, {}, 3), plain(2, 1, 1)]), machines)
     expect([judgement.judgement, judgement.notes]).toEqual(['accepted', ['multicasts with an unknown sender: 2']])
     expect(reportCapture({ ...judgement, file: 'x' })).toContain('not checked: multicasts')
   })
@@ -261,7 +261,7 @@ describe('muster conform on captures', () => {
 
 describe('the suite of captures', () => {
   test('mutants of a synthetic ring are rejected at the expected packet', () => {
-    const trials = checkMutants([{ name: 'ring', datagrams: () => capturedTwice(wholeRun) }], laws, 140)
+    const trials = checkMutants([{ name: 'ring', datagrams: () => capturedTwice(wholeRun) }], machines, 140)
     expect(trials.filter(({ failure }) => failure !== undefined)).toEqual([])
   })
   test('each mutation reports the first packet that it changes', () => {

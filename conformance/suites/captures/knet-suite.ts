@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 import { programWith } from '../../../src/testing/shipped.ts'
-import { type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
-import { checkCaptureFile, readRing } from '../../checker/captures/judge-file.ts'
+import { type WireMachines, wireMachinesOf } from '../../checker/captures/check.ts'
+import { checkCaptureFile, readRing } from '../../checker/captures/check-file.ts'
 import type { KnetTimeline } from '../../checker/captures/knet/timeline.ts'
 import { reportCapture } from '../../checker/captures/report.ts'
 import { explainCapture } from '../../checker/explain/explain.ts'
@@ -36,12 +36,12 @@ const tolerance = 1.5e6
 export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'knet-captures'
   const folder = path.join(corpus, 'knet')
-  const laws = await wireLawsOf(await programWith('WireLaws', 'Evs'))
-  if (!laws) throw new TypeError('the shipped specs have no laws of the wire')
+  const machines = await wireMachinesOf(await programWith('WireLaws', 'Evs'))
+  if (!machines) throw new TypeError('the shipped specs have no monitor WireLaws')
   const runs = captureFiles(folder).map(name => runOf(folder, name))
   const sources = runs.map(run => ({ name: run.name, datagrams: () => messagesOf(run) }))
-  const checked = runs.map(run => check(run, laws))
-  const trials = [...checkThinned(sources, laws), ...checkMutants(sources, laws, mutantCount)]
+  const checked = runs.map(run => check(run, machines))
+  const trials = [...checkThinned(sources, machines), ...checkMutants(sources, machines, mutantCount)]
   // These captures are few and short, so some mutations apply to none of them.
   const applicable = trials.filter(({ failure }) => !failure?.startsWith('no capture has a place'))
   const all = [
@@ -72,10 +72,11 @@ function messagesOf({ bytes, keys }: Run): Datagram[] {
   return [...readRing(bytes, keys)].filter((one): one is Datagram => !('error' in one))
 }
 
-function check({ name, bytes, keys, events }: Run, laws: WireLaws) {
-  const judged = checkCaptureFile(bytes, laws, keys)
-  const { explained, packets } = totals(explainCapture(() => readRing(bytes, keys), laws.evs))
-  const asksForKey = () => reportCapture({ file: name, ...checkCaptureFile(bytes, laws) }).includes('pass --authkey')
+function check({ name, bytes, keys, events }: Run, machines: WireMachines) {
+  const judged = checkCaptureFile(bytes, machines, keys)
+  const { explained, packets } = totals(explainCapture(() => readRing(bytes, keys), machines.evs))
+  const asksForKey = () =>
+    reportCapture({ file: name, ...checkCaptureFile(bytes, machines) }).includes('pass --authkey')
   const lines = [
     ...(judged.judgement === 'accepted' ? judged.notes : reportCapture({ file: name, ...judged }).split('\n')),
     ...(explained === packets ? [] : [`${explained} of ${packets} packets explained`]),

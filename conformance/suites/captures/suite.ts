@@ -3,8 +3,8 @@ import path from 'node:path'
 import { type Random, random } from '../../../src/core/random.ts'
 import { type CaptureFault, type Datagram, readCapture } from '../../../src/formats/pcap.ts'
 import { programWith } from '../../../src/testing/shipped.ts'
-import { type CaptureJudgement, checkCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
-import { checkCaptureFile } from '../../checker/captures/judge-file.ts'
+import { type CaptureJudgement, checkCapture, type WireMachines, wireMachinesOf } from '../../checker/captures/check.ts'
+import { checkCaptureFile } from '../../checker/captures/check-file.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { mutations } from './mutate.ts'
 import { type Mutated, recordedOf } from './recorded.ts'
@@ -45,11 +45,11 @@ const maxAttempts = 50
  */
 export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'captures'
-  const laws = await wireLawsOf(await programWith('WireLaws', 'Evs'))
-  if (!laws) throw new TypeError('the shipped specs have no laws of the wire')
+  const machines = await wireMachinesOf(await programWith('WireLaws', 'Evs'))
+  if (!machines) throw new TypeError('the shipped specs have no monitor WireLaws')
   const judged = captureFiles(corpus)
     .filter(name => !name.startsWith(`knet${path.sep}`))
-    .map(name => ({ name, judgement: checkCaptureFile(bytesOf(corpus, name), laws) }))
+    .map(name => ({ name, judgement: checkCaptureFile(bytesOf(corpus, name), machines) }))
   const real = judged.filter(({ judgement }) => judgement.judgement !== 'undetermined')
   if (real.length === 0) return skipped(suite, `no capture of corosync below ${corpus}`)
   const rejected = real.flatMap(({ name, judgement }) =>
@@ -59,8 +59,8 @@ export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
     .filter(({ judgement }) => judgement.judgement === 'accepted' && !judgement.knet)
     .map(({ name }) => name)
   const sources = accepted.map(name => ({ name, datagrams: () => datagramsOf(corpus, name) }))
-  const trials = checkMutants(sources, laws)
-  const thinned = checkThinned(sources, laws)
+  const trials = checkMutants(sources, machines)
+  const thinned = checkThinned(sources, machines)
   const missed = [...thinned, ...trials].filter(({ failure }) => failure !== undefined)
   return {
     suite,
@@ -123,23 +123,23 @@ export function* generateMutants(sources: readonly Source[], count = mutantCount
 }
 
 /** Checks that mutants of these captures are rejected at the expected packet. */
-export function checkMutants(sources: readonly Source[], laws: WireLaws, count = mutantCount): Trial[] {
+export function checkMutants(sources: readonly Source[], machines: WireMachines, count = mutantCount): Trial[] {
   return Array.from(generateMutants(sources, count), ({ kind, name, mutated }) => ({
     kind,
     name,
     failure: mutated
-      ? mismatchOf(mutated, checkCapture(mutated.datagrams, laws))
+      ? mismatchOf(mutated, checkCapture(mutated.datagrams, machines))
       : `no capture has a place for it, of ${maxAttempts} tried`,
   }))
 }
 
 /** Checks that no capture is rejected after each kind of packet loss. */
-export function checkThinned(sources: readonly Source[], laws: WireLaws): Trial[] {
+export function checkThinned(sources: readonly Source[], machines: WireMachines): Trial[] {
   const draw = random(seed).fork(mutantCount)
   return sources.flatMap(({ name, datagrams }) => {
     const all = datagrams()
     return Object.entries(thinnings).map(([kind, thin]) => {
-      const judgement = checkCapture(thin(all, draw), laws)
+      const judgement = checkCapture(thin(all, draw), machines)
       const failure = judgement.judgement === 'rejected' ? formatVerdict(judgement) : undefined
       return { kind, name: `${name}, ${kind}`, failure }
     })

@@ -1,7 +1,7 @@
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 import { loadSpecs } from '../../../src/spec-loader/load.ts'
-import { wireLawsOf } from '../../checker/captures/judge.ts'
+import { wireMachinesOf } from '../../checker/captures/check.ts'
 import { type CaptureExplanation, explainCapture } from '../../checker/explain/explain.ts'
 import { totals } from '../../checker/explain/report.ts'
 import { captureFiles, datagramsOf, generateMutants, mutantCount, read, type Source } from '../captures/suite.ts'
@@ -18,7 +18,7 @@ const [stride, sampleSize] = process.env.MUSTER_NIGHTLY ? [1, mutantCount] : [4,
 export async function explain({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'explain'
   const { program } = await loadSpecs()
-  const evs = program && (await wireLawsOf(program))?.evs
+  const evs = program && (await wireMachinesOf(program))?.evs
   if (!evs) throw new TypeError('the shipped specs have no machine of the ring')
   const explained = captureFiles(corpus)
     .filter((_, i) => i % stride === 0)

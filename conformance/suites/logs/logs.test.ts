@@ -13,7 +13,7 @@ import { survey } from '../../../src/diagnose/survey.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { loadSpecs, packageRoot } from '../../../src/spec-loader/load.ts'
 import { printed } from '../../../src/testing/printed.ts'
-import { judgeLogs, logLawsOf } from '../../checker/logs/judge.ts'
+import { checkLogs, logMonitorOf } from '../../checker/logs/check.ts'
 import {
   alone,
   boot,
@@ -31,10 +31,10 @@ import { asNodeLogs, asSyslog, textOf } from './recorded.ts'
 import { checkMutants, type Run } from './suite.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-logs-'))
-let laws: AnyMachine
+let monitor: AnyMachine
 beforeAll(async () => {
   const { program } = await loadSpecs()
-  laws = (program && (await logLawsOf(program))) as AnyMachine
+  monitor = (program && (await logMonitorOf(program))) as AnyMachine
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -177,7 +177,7 @@ describe('muster conform on logs', () => {
 })
 
 describe('a log', () => {
-  const judge = async (lines: readonly string[]) => await judgeLogs(asNodeLogs('x', new Map([[1, lines]])), laws)
+  const verdictOf = async (lines: readonly string[]) => await checkLogs(asNodeLogs('x', new Map([[1, lines]])), monitor)
 
   test.each([
     ['entering GATHER state from nowhere', 'expected "entering GATHER state from <number>(…"'],
@@ -186,14 +186,14 @@ describe('a log', () => {
     ['A new membership (4294967296.1) was formed. Members', 'expected "A new membership'],
     ['previous ringid (1.x)', 'expected "previous ringid (<ring>)"'],
   ])('that is damaged gets no verdict, with the location: %s', async (said, expected) => {
-    const judgement = await judge(linesOf([...alone(1), `TOTEM ${said}`]))
+    const judgement = await verdictOf(linesOf([...alone(1), `TOTEM ${said}`]))
     expect(judgement.judgement === 'undetermined' && judgement.reasons[0]).toContain(expected)
     expect(judgement).toMatchObject({ reasons: [expect.stringMatching(/^x\/n1:\d+:56: /)] })
   })
   test.each(['Sync members[2]: 1', 'Members[1]: 1 2', 'Members[2]: 1 1', 'Members[999999999]: 1'])(
     'with a list that does not match its count is damaged: %s',
     async said => {
-      expect((await judge(linesOf([`QUORUM ${said}`]))).judgement).toBe('undetermined')
+      expect((await verdictOf(linesOf([`QUORUM ${said}`]))).judgement).toBe('undetermined')
     },
   )
   test('may wrap a list over several lines, as corosync does', async () => {
@@ -207,9 +207,9 @@ describe('a log', () => {
     }
     const all = [...alone(1), joins, ...formed(1, { seq: 9, from, before: [1] })].flatMap(wrap)
     expect(all.filter(said => said.endsWith('\\')).length).toBeGreaterThan(2)
-    expect((await judge(linesOf(all))).judgement).toBe('accepted')
+    expect((await verdictOf(linesOf(all))).judgement).toBe('accepted')
     const first = /^QUORUM Sync members.*\\$/
-    const without = await judge(linesOf(all.filter(said => !first.test(said))))
+    const without = await verdictOf(linesOf(all.filter(said => !first.test(said))))
     expect([without.judgement, without.notes[0]]).toEqual(['accepted', 'gaps in the log: 1'])
   })
   test('whose lines corosync truncated is accepted despite their incomplete lists', async () => {
@@ -217,20 +217,20 @@ describe('a log', () => {
     const from = Object.fromEntries([1, ...members].map(id => [id, `${id}.5`]))
     const all = [...alone(1), joins, ...formed(1, { seq: 9, from, before: [1] })]
     const cut = linesOf(all).map(line => (line.includes('A new') ? line.slice(0, 511) : line))
-    expect((await judge(cut)).judgement).toBe('accepted')
+    expect((await verdictOf(cut)).judgement).toBe('accepted')
   })
   test('that marks missing lines by a notice or by NUL bytes is checked without them', async () => {
     const all = linesOf(wholeRun[1])
     const without = all
       .slice(0, 20)
       .concat('Jan 02 03:05:00 host systemd-journald[9]: Suppressed 30 messages from corosync.service')
-    const judgement = await judge([...without, ...all.slice(50)])
+    const judgement = await verdictOf([...without, ...all.slice(50)])
     expect([judgement.judgement, judgement.notes[1]]).toEqual(['accepted', 'gaps in the log: 1'])
-    expect((await judge([...all.slice(0, 20), `\0\0\0${all[50]}`, ...all.slice(51)])).judgement).toBe('accepted')
-    expect((await judge([...all.slice(0, 20), ...all.slice(51)])).judgement).toBe('rejected')
+    expect((await verdictOf([...all.slice(0, 20), `\0\0\0${all[50]}`, ...all.slice(51)])).judgement).toBe('accepted')
+    expect((await verdictOf([...all.slice(0, 20), ...all.slice(51)])).judgement).toBe('rejected')
   })
   test('with lines of two hosts gets no verdict', async () => {
-    const judgement = await judge([lineOf('MAIN x', 0, 'a'), lineOf('MAIN x', 1, 'b')])
+    const judgement = await verdictOf([lineOf('MAIN x', 0, 'a'), lineOf('MAIN x', 1, 'b')])
     expect(judgement).toMatchObject({ reasons: ['x/n1:2:1: a line from b in the log of a: use one file per host'] })
   })
   test('that ends within a line is checked up to that line', async () => {
@@ -240,7 +240,7 @@ describe('a log', () => {
         yield Buffer.from(`${linesOf(alone(1)).join('\n')}\n${lineOf('TOTEM entering RECOV')}`)
       },
     }
-    const judgement = await judgeLogs([{ node: 1, texts: [text] }], laws)
+    const judgement = await checkLogs([{ node: 1, texts: [text] }], monitor)
     expect([judgement.judgement, judgement.notes[0]]).toEqual(['accepted', 'unterminated last lines: 1'])
   })
   test('that cannot be decompressed is reported', async () => {
@@ -252,7 +252,7 @@ describe('a log', () => {
     ])
   })
   test('without relevant lines gets no verdict', async () => {
-    expect((await judge(['MAIN', lineOf('MAIN x')])).judgement).toBe('undetermined')
+    expect((await verdictOf(['MAIN', lineOf('MAIN x')])).judgement).toBe('undetermined')
   })
   test('of arbitrary bytes never crashes the checker', async () => {
     const real = [...linesOf(wholeRun[1]), ...[...asSyslog(new Map([[1, linesOf(wholeRun[2])]])).values()].flat()]
@@ -269,7 +269,7 @@ describe('a log', () => {
     await fc.assert(
       fc.asyncProperty(fc.array(line, { maxLength: 40 }), fc.integer({ min: 1, max: 200 }), async (lines, size) => {
         const text = textOf('x', lines, size)
-        const judgement = await judgeLogs([{ node: 1, texts: [text] }], laws)
+        const judgement = await checkLogs([{ node: 1, texts: [text] }], monitor)
         expect(judgement.judgement).toMatch(/accepted|rejected|undetermined/)
         await survey(text)
       }),
@@ -291,14 +291,14 @@ describe('a log', () => {
       },
     }
     const held: number[] = []
-    const step = laws.quick ?? laws.step
+    const step = monitor.quick ?? monitor.step
     const quick: typeof step = (context, state, input) => {
       const next = step(context, state, input)
       held.push((next.state as unknown as { rings: { size: number } }).rings.size)
       return next
     }
-    const watched: AnyMachine = { ...laws, quick }
-    const judgement = await judgeLogs([{ node: 1, texts: [long] }], watched)
+    const watched: AnyMachine = { ...monitor, quick }
+    const judgement = await checkLogs([{ node: 1, texts: [long] }], watched)
     expect(judgement).toMatchObject({ judgement: 'accepted', lines: 1_000 * ring(0).length + alone(1).length + 1 })
     expect(held.reduce((most, one) => Math.max(most, one), 0)).toBe(256)
   })
@@ -317,7 +317,7 @@ describe('the suite of logs', () => {
     logs: new Map(([1, 2, 3] as const).map(node => [node, linesOf(bootAgain(node))])),
   })
   test('mutants of a synthetic run are rejected at the expected line', async () => {
-    const trials = await checkMutants([made('run')], laws, 72)
+    const trials = await checkMutants([made('run')], monitor, 72)
     expect(trials.filter(({ line }) => line !== undefined)).toEqual([])
   })
   test('each mutation changes one log, no later than the lines that reveal it', () => {

@@ -6,7 +6,7 @@ import { random } from '../../../src/core/random.ts'
 import { survey } from '../../../src/diagnose/survey.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { loadSpecs } from '../../../src/spec-loader/load.ts'
-import { judgeLogs, type LogJudgement, logLawsOf } from '../../checker/logs/judge.ts'
+import { checkLogs, type LogJudgement, logMonitorOf } from '../../checker/logs/check.ts'
 import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { mutations } from './mutate.ts'
 import {
@@ -60,22 +60,22 @@ export async function logs({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'logs'
   const folder = path.join(corpus, 'corosync', 'logs')
   const { program } = await loadSpecs()
-  const laws = program && (await logLawsOf(program))
-  if (!laws) throw new TypeError('the shipped specs have no laws of logs')
+  const monitor = program && (await logMonitorOf(program))
+  if (!monitor) throw new TypeError('the shipped specs have no monitor LogLaws')
   const runs: Run[] = []
   for (const name of readdirSync(folder).sort()) runs.push(await readRun(path.join(folder, name)))
   const forms: Trial[] = []
   let judged = 0
   for (const run of runs)
     for (const [form, of] of formsOf(run)) {
-      const judgement = await judgeLogs(asNodeLogs(run.name, of), laws, form === 'whole' ? run.conf : undefined)
+      const judgement = await checkLogs(asNodeLogs(run.name, of), monitor, form === 'whole' ? run.conf : undefined)
       if (form === 'whole') judged += judgement.judged
       // A reduced log of a short run may have no relevant line.
       const good = judgement.judgement === 'accepted' || (judgement.judgement === 'undetermined' && form !== 'whole')
       forms.push({ kind: form, name: `${run.name}, ${form}`, line: good ? undefined : formatVerdict(judgement) })
     }
-  const trials = await checkMutants(runs, laws)
-  const deletions = await deletionRates(runs, laws)
+  const trials = await checkMutants(runs, monitor)
+  const deletions = await deletionRates(runs, monitor)
   const all = [...forms, ...trials]
   const missed = all.filter(({ line }) => line !== undefined)
   return {
@@ -134,17 +134,17 @@ function isPlain({ quorum }: CorosyncConf): boolean {
 }
 
 /** Generates mutants deterministically, using each mutation in turn, and checks where they are rejected. */
-export async function checkMutants(runs: readonly Run[], laws: AnyMachine, count = mutants): Promise<Trial[]> {
+export async function checkMutants(runs: readonly Run[], monitor: AnyMachine, count = mutants): Promise<Trial[]> {
   const kinds = Object.keys(mutations)
   const trials: Trial[] = []
   for (let i = 0; i < (runs.length === 0 ? 0 : count); i++) {
     const kind = kinds[i % kinds.length] as string
-    trials.push(await tryOne(runs, laws, kind, i))
+    trials.push(await tryOne(runs, monitor, kind, i))
   }
   return trials
 }
 
-async function tryOne(runs: readonly Run[], laws: AnyMachine, kind: string, i: number): Promise<Trial> {
+async function tryOne(runs: readonly Run[], monitor: AnyMachine, kind: string, i: number): Promise<Trial> {
   const draw = random(seed).fork(i)
   const { make, coarse } = mutations[kind] as (typeof mutations)[string]
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
@@ -153,14 +153,14 @@ async function tryOne(runs: readonly Run[], laws: AnyMachine, kind: string, i: n
     const mutated = make(thin ? { ...run, logs: withoutDebug(run.logs) } : run, draw)
     if (!mutated) continue
     const name = `mutant ${i}, ${kind}, of ${run.name}${thin ? ' without debug' : ''}`
-    const judgement = await judgeLogs(asNodeLogs(run.name, mutated.logs), laws, run.conf)
+    const judgement = await checkLogs(asNodeLogs(run.name, mutated.logs), monitor, run.conf)
     return { kind, name, line: mismatchOf(mutated, judgement) }
   }
   return { kind, name: `mutant ${i}, ${kind}`, line: `no run has a place for it, of ${maxAttempts} tried` }
 }
 
 /** Measures how often the deletion of one line of each kind is detected. No property requires a line that may be missing. */
-async function deletionRates(runs: readonly Run[], laws: AnyMachine): Promise<string[]> {
+async function deletionRates(runs: readonly Run[], monitor: AnyMachine): Promise<string[]> {
   const result: string[] = []
   for (const [i, begins] of lineKinds.entries()) {
     const draw = random(seed).fork(mutants + i)
@@ -170,7 +170,7 @@ async function deletionRates(runs: readonly Run[], laws: AnyMachine): Promise<st
       const lines = linesMatching(run, new RegExp(`^${begins}`))
       if (lines.length === 0) continue
       const without = changed(run, [[draw.pick(lines), null]])
-      const { judgement } = await judgeLogs(asNodeLogs(run.name, without), laws, run.conf)
+      const { judgement } = await checkLogs(asNodeLogs(run.name, without), monitor, run.conf)
       played++
       if (judgement === 'rejected') noticed++
     }

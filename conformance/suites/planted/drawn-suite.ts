@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { random } from '../../../src/core/random.ts'
+import { checkTraces } from '../../lab/check-traces.ts'
 import { exitOnSignals } from '../../lab/hosts/lab.ts'
-import { judge } from '../../lab/judge.ts'
 import { textOf } from '../../lab/members.ts'
 import type { SuiteResult } from '../suite.ts'
 import { executedMutations, type Mutation, mutatedText, mutationText } from './mutations.ts'
@@ -99,7 +99,7 @@ async function play(scene: WorkloadName, folder: string, mutation?: Mutation): P
   const active = ['plain', 'killed', 'slow']
     .filter(name => existsSync(stage.file(name)))
     .map(name => `${name} is left active`)
-  const judgement = await judge({ files: stage.traces(), mixed: false })
+  const judgement = await checkTraces({ files: stage.traces(), mixed: false })
   const { judgement: verdict } = judgement
   const why = verdict === 'rejected' ? [judgement.rejection.why] : verdict === 'undetermined' ? judgement.reasons : []
   return {

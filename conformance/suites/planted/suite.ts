@@ -5,8 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../../../src/launch/until.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
 import { report } from '../../checker/traces/report.ts'
+import { checkTraces } from '../../lab/check-traces.ts'
 import { exitOnSignals } from '../../lab/hosts/lab.ts'
-import { judge } from '../../lab/judge.ts'
 import { selected } from '../selection.ts'
 import { inLabs } from '../services/lab-suite.ts'
 import type { SuiteResult } from '../suite.ts'
@@ -100,7 +100,7 @@ async function playFault(stage: Stage, { workload, shows }: PlantedFault): Promi
 }
 
 function judgementOf(stage: Stage, workload: WorkloadName): Promise<Judgement> {
-  return judge({ files: stage.traces(), mixed: false, ...(workload === 'protocol' && { spec: protocolSpec }) })
+  return checkTraces({ files: stage.traces(), mixed: false, ...(workload === 'protocol' && { spec: protocolSpec }) })
 }
 
 /** Describes how the fault shows, if it does so as expected. */

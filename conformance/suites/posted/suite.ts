@@ -4,7 +4,7 @@ import { diagnose } from '../../../src/diagnose/diagnosis.ts'
 import { textOf } from '../../../src/diagnose/incidents/answer.ts'
 import { linesIn } from '../../../src/diagnose/survey.ts'
 import { loadSpecs } from '../../../src/spec-loader/load.ts'
-import { judgeLogs, logLawsOf } from '../../checker/logs/judge.ts'
+import { checkLogs, logMonitorOf } from '../../checker/logs/check.ts'
 import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { logSourcesIn } from './log-sources.ts'
 
@@ -43,8 +43,8 @@ export async function postedLogs({ corpus }: SuiteOptions): Promise<SuiteResult>
   const suite = 'posted-logs'
   const folder = path.join(corpus, 'logs-as-posted')
   const { program } = await loadSpecs()
-  const laws = program && (await logLawsOf(program))
-  if (!laws) throw new TypeError('the shipped specs have no laws of logs')
+  const monitor = program && (await logMonitorOf(program))
+  if (!monitor) throw new TypeError('the shipped specs have no monitor LogLaws')
   const logs = [folder, path.join(folder, 'small')].flatMap(where =>
     readdirSync(where)
       .filter(name => name.endsWith('.log'))
@@ -56,13 +56,13 @@ export async function postedLogs({ corpus }: SuiteOptions): Promise<SuiteResult>
   for (const file of logs) {
     const name = path.basename(file)
     const tellers = await logSourcesIn([file])
-    const judged = await judgeLogs(
+    const judged = await checkLogs(
       tellers.map(({ node, logs: all }) => ({
         node,
         texts: all.map(log => ({ ...log.text, lines: () => linesIn(log) })),
         tellsStarts: all.some(one => one.tellsStarts),
       })),
-      laws,
+      monitor,
     )
     const diagnosis = textOf(diagnose(tellers).answers.flatMap(({ what, why, over }) => [...what, ...why, ...over]))
     const small = path.basename(path.dirname(file)) === 'small'

@@ -6,7 +6,7 @@ import { earlierSpecs } from '../../../src/spec-loader/earlier.ts'
 import { unpack } from '../../../src/testing/archives.ts'
 import { muster } from '../../../src/testing/muster.ts'
 import { conform } from '../../checker/traces/conform.ts'
-import { type Laws, lawsOf } from '../../checker/traces/laws.ts'
+import { linkRelease, type Release } from '../../checker/traces/linked-release.ts'
 import { firstHeaderOf } from '../../checker/traces/segments.ts'
 
 /** The traces of one run. They are accepted unless the run names the property that they violate. */
@@ -50,7 +50,7 @@ const runs: Readonly<Record<string, readonly Run[]>> = {
 const data = unpack(...Object.keys(runs).map(release => `releases/${release}`))
 afterAll(data.remove)
 
-const today = await lawsOf((await loadDaemonSpecs()).program)
+const today = await linkRelease((await loadDaemonSpecs()).program)
 const checkToday = () => conform(['traces/resource-moves.accepted.jsonl'], today)
 const before = checkToday()
 
@@ -58,9 +58,9 @@ describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
   const folder = path.join(data.folder, release, 'traces')
   const names = readdirSync(folder).sort()
   // Parsing the archived specs takes most of the time, so the runs of a release share them where they can.
-  const loaded: Laws[] = []
+  const loaded: Release[] = []
 
-  async function specsFor(file: string): Promise<Laws> {
+  async function specsFor(file: string): Promise<Release> {
     const header = firstHeaderOf([file])
     assert(header, `${file} has no header`)
     const known = loaded.find(one =>
@@ -69,7 +69,7 @@ describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
     if (known) return known
     const program = await earlierSpecs(header.stack, header.machines)
     assert(program, `spec/earlier lacks the specs that recorded ${file}`)
-    const specs = await lawsOf(program)
+    const specs = await linkRelease(program)
     loaded.push(specs)
     return specs
   }

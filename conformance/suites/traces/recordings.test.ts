@@ -7,20 +7,20 @@ import type { AnyMachine } from '../../../src/core/machine.ts'
 import { roughLinks } from '../../../src/simulate/sim-net.ts'
 import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
 import { usually } from '../../../src/testing/random.ts'
-import { conform, type Laws } from '../../checker/traces/conform.ts'
-import { lawsOf } from '../../checker/traces/laws.ts'
+import { conform, type Release } from '../../checker/traces/conform.ts'
+import { linkRelease } from '../../checker/traces/linked-release.ts'
 import { report } from '../../checker/traces/report.ts'
 import { type Forged, linesOf, type Recording, record, recordings } from './recordings.ts'
 import { boots, simulateRun, stops } from './simulate-run.ts'
 
 let folder: string
-let laws: Laws
+let release: Release
 let machineOf: (name: string) => AnyMachine
 beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'muster-recordings-'))
   const { program } = await loadSpecs()
   if (!program) throw new Error('the shipped specs have errors')
-  laws = await lawsOf(program)
+  release = await linkRelease(program)
   machineOf = await linkMachines(program)
 })
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -40,7 +40,7 @@ let count = 0
 function check(lines: readonly string[]) {
   const file = path.join(folder, `judge-${count++}.jsonl`)
   writeFileSync(file, lines.join('\n'))
-  return conform([file], laws)
+  return conform([file], release)
 }
 
 describe('the recordings', () => {

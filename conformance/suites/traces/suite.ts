@@ -4,7 +4,7 @@ import type { TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, loadSpecs, packageRoot } from '../../../src/spec-loader/load.ts'
 import { conform } from '../../checker/traces/conform.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
-import { lawsOf } from '../../checker/traces/laws.ts'
+import { linkRelease } from '../../checker/traces/linked-release.ts'
 import { conformAcrossReleases } from '../../checker/traces/releases.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { record } from './recordings.ts'
@@ -48,7 +48,7 @@ export async function traces(): Promise<SuiteResult> {
 
 /** Checks one trace. Gzipped traces come from earlier releases, and are never regenerated. */
 async function check(file: string): Promise<Judgement> {
-  return (file.endsWith('.gz') ? conformAcrossReleases : conform)([file], await lawsOf(await shipped()))
+  return (file.endsWith('.gz') ? conformAcrossReleases : conform)([file], await linkRelease(await shipped()))
 }
 
 /** Regenerates the recordings in traces/. */

@@ -6,7 +6,7 @@ import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
 import type { World } from '../../../src/simulate/cluster/world.ts'
 import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
 import { conform } from '../../checker/traces/conform.ts'
-import { type Laws, lawsOf } from '../../checker/traces/laws.ts'
+import { linkRelease, type Release } from '../../checker/traces/linked-release.ts'
 import {
   type CheckFiles,
   checkRecordings,
@@ -23,12 +23,12 @@ export interface RecordedRun {
   readonly check: (without?: readonly string[]) => Promise<readonly Verdict[]>
 }
 
-let shipped: Promise<Laws> | undefined
+let shipped: Promise<Release> | undefined
 
-async function shippedLaws(): Promise<Laws> {
+async function shippedRelease(): Promise<Release> {
   const { program, diagnostics } = await loadDaemonSpecs()
   if (!program) throw new Error(`the specs have errors: ${diagnostics[0]?.message}`)
-  return lawsOf(program)
+  return linkRelease(program)
 }
 
 /** Runs a trial whose daemons record themselves. The stores are removed when `use` ends, unless MUSTER_KEEP is set. */
@@ -54,9 +54,9 @@ export async function withRecordedRun<T>(trial: Scheduled, use: (recorded: Recor
     const recordings = [...new Set(kept.map(one => one.recording))]
       .sort()
       .map((name): Recording => ({ name, files: kept.flatMap(one => (one.recording === name ? one.files : [])) }))
-    shipped ??= shippedLaws()
-    const laws = { ...(await shipped), machineOf: trial.spec }
-    const checkFiles: CheckFiles = async (files, selection) => conform(files, laws, selection)
+    shipped ??= shippedRelease()
+    const release = { ...(await shipped), machineOf: trial.spec }
+    const checkFiles: CheckFiles = async (files, selection) => conform(files, release, selection)
     const verdicts = await checkRecordings(recordings, checkFiles)
     if (typeof verdicts === 'string') throw new Error(verdicts)
     return verdicts

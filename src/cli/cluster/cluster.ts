@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { conform } from '../../../conformance/checker/traces/conform.ts'
 import { exitCodes, type Judgement } from '../../../conformance/checker/traces/judgement.ts'
-import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../../conformance/checker/traces/linked-release.ts'
 import { report } from '../../../conformance/checker/traces/report.ts'
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
@@ -124,7 +124,7 @@ async function runCluster(options: ClusterOptions, progress: (line: string) => v
   }
   const { program } = await loadSpecs(shippedFolder())
   if (!program) throw new Error('the specs have errors: muster check says which')
-  const judgement = conform(ran.traces.filter(existsSync), await lawsOf(program))
+  const judgement = conform(ran.traces.filter(existsSync), await linkRelease(program))
   return { kind: 'ran', directory, seed, faults: planned.acts, repeat, run: ran, judgement }
 }
 

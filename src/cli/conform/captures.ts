@@ -1,7 +1,7 @@
 import { accessSync, constants, readFileSync } from 'node:fs'
-import { boothIn, checkTickets } from '../../../conformance/checker/booth/judge.ts'
-import { wireLawsOf } from '../../../conformance/checker/captures/judge.ts'
-import { checkCaptureFile, readRing } from '../../../conformance/checker/captures/judge-file.ts'
+import { boothIn, checkTickets } from '../../../conformance/checker/booth/check.ts'
+import { wireMachinesOf } from '../../../conformance/checker/captures/check.ts'
+import { checkCaptureFile, readRing } from '../../../conformance/checker/captures/check-file.ts'
 import { reportCapture } from '../../../conformance/checker/captures/report.ts'
 import { explainCapture } from '../../../conformance/checker/explain/explain.ts'
 import { explanationJson, reportExplanation } from '../../../conformance/checker/explain/report.ts'
@@ -32,7 +32,7 @@ export async function conformCaptures(
     process.stderr.write(`muster: --authkey ${read.find(one => typeof one === 'string')}\n`)
     return 4
   }
-  const monitor = await wireLawsOf(program)
+  const monitor = await wireMachinesOf(program)
   if (!monitor) {
     process.stderr.write('muster: these specs have no monitor WireLaws, which is needed to check captures\n')
     return 4

@@ -1,4 +1,4 @@
-import { judgeLogs, type LogJudgement, logLawsOf } from '../../../conformance/checker/logs/judge.ts'
+import { checkLogs, type LogJudgement, logMonitorOf } from '../../../conformance/checker/logs/check.ts'
 import { reportLogs } from '../../../conformance/checker/logs/report.ts'
 import type { NodeLogs } from '../../../conformance/checker/logs/source.ts'
 import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
@@ -27,8 +27,8 @@ export async function conformLogs(
   program: TProgram,
   { json, config, nameOf, sources }: LogOptions,
 ): Promise<number> {
-  const laws = await logLawsOf(program)
-  if (!laws) return misuse('these specs have no monitor LogLaws, which is needed to check logs')
+  const monitor = await logMonitorOf(program)
+  if (!monitor) return misuse('these specs have no monitor LogLaws, which is needed to check logs')
   const read = config === undefined ? undefined : await loadCorosyncConf(config)
   if (read && !read.conf) {
     process.stderr.write(renderDiagnostics(read.diagnostics, config ?? '', read.text))
@@ -38,7 +38,7 @@ export async function conformLogs(
   if (typeof logSources === 'string') return misuse(logSources)
   const rings = ringTellers(logSources)
   const logs = rings.map(nodeLogs)
-  const judgement = withOpenNodes(await judgeLogs(logs, laws, read?.conf), rings)
+  const judgement = withOpenNodes(await checkLogs(logs, monitor, read?.conf), rings)
   const incident = await withReplays(diagnose(logSources), logSources, sources)
   const survival = read?.conf && incident.events.some(({ left }) => left) ? await survivalOf(read.conf) : undefined
   const survives = survival

@@ -1,4 +1,4 @@
-import { replaysOf } from '../../../conformance/checker/transitions/judge.ts'
+import { replaysOf } from '../../../conformance/checker/transitions/check.ts'
 import { causesOf } from '../../diagnose/replay/causes.ts'
 import type { SavedDecision } from '../../diagnose/replay/inputs.ts'
 import type { Outcome } from '../../diagnose/replay/replay.ts'

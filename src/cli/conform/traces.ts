@@ -1,7 +1,7 @@
 import pc from 'picocolors'
 import { conform, type Selection } from '../../../conformance/checker/traces/conform.ts'
 import type { Judgement } from '../../../conformance/checker/traces/judgement.ts'
-import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../../conformance/checker/traces/linked-release.ts'
 import { hasUserMachine } from '../../../conformance/checker/traces/own.ts'
 import { conformPlain } from '../../../conformance/checker/traces/plain/conform.ts'
 import { type Mapping, parseMapping } from '../../../conformance/checker/traces/plain/mapping.ts'
@@ -61,10 +61,10 @@ export async function checkTraceFiles(
   // In a project, a trace of an earlier version of the spec is checked against the current version.
   const edited = own && spec === undefined ? editedSince(files, program) : []
   if (!plain && edited.length === 0) {
-    const laws = { ...(await lawsOf(program, model)), mixed }
+    const release = { ...(await linkRelease(program, model)), mixed }
     keepHeapTight()
     return unlessExtern(
-      spec === undefined ? await conformAcrossReleases(files, laws, options) : conform(files, laws, options),
+      spec === undefined ? await conformAcrossReleases(files, release, options) : conform(files, release, options),
     )
   }
   if (options.since !== undefined || options.until !== undefined)

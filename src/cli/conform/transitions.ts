@@ -1,5 +1,5 @@
 import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
-import { checkTransitions, type JudgedTransition, seriesOf } from '../../../conformance/checker/transitions/judge.ts'
+import { type CheckedTransition, checkTransitions, seriesOf } from '../../../conformance/checker/transitions/check.ts'
 import { reportSeries } from '../../../conformance/checker/transitions/report.ts'
 import type { Diagnosis } from '../../diagnose/diagnosis.ts'
 import { reportAnswers } from '../../diagnose/report/text.ts'
@@ -27,7 +27,7 @@ export async function conformTransitions(
       return refuse(`muster: the log ${nameOf(file)} cannot be read: ${(error as Error).message}\n`)
     }
   const named = new Set(logs.flatMap(log => log.transitions.map(one => one.input)))
-  const checked: (readonly JudgedTransition[])[] = []
+  const checked: (readonly CheckedTransition[])[] = []
   for (const input of inputs.filter(one => named.has(inputName(one) ?? ''))) {
     const { root, findings } = await openCib(input)
     if (!root) return refuse(findings)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { conform } from '../../../conformance/checker/traces/conform.ts'
-import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../../conformance/checker/traces/linked-release.ts'
 import { report } from '../../../conformance/checker/traces/report.ts'
 import type { Named } from '../../core/machine.ts'
 import { type List, rec } from '../../core/value.ts'
@@ -130,7 +130,7 @@ test('a trace that handles a message whose await is false is rejected', async ()
   const host = createHost(nodeOf(model, 1), ports, { incarnation: 0, changes: true, onHalt: idle })
   host.start()
   host.deliver(1, item(2))
-  const judgement = conform([file], await lawsOf(model.closed.program))
+  const judgement = conform([file], await linkRelease(model.closed.program))
   expect(judgement.judgement).toBe('rejected')
   expect(report(judgement)).toContain('the message must wait, because `await rank <= allowed`')
 })
@@ -168,5 +168,5 @@ test('the echo algorithm builds a tree on three live nodes, and its traces are a
   await Promise.all(finished)
   await Promise.all(nodes.map(node => node.stop()))
   expect(nodes.flatMap(node => [...node.state('Echoer').children]).sort()).toEqual([2, 3])
-  expect(conform(traces, await lawsOf(model.closed.program, 'Echo')).judgement).toBe('accepted')
+  expect(conform(traces, await linkRelease(model.closed.program, 'Echo')).judgement).toBe('accepted')
 })

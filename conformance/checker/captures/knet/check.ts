@@ -1,5 +1,5 @@
 import type { CaptureFault, Datagram } from '../../../../src/formats/pcap.ts'
-import { type CaptureJudgement, checkCapture, nothingToRead, type WireLaws } from '../judge.ts'
+import { type CaptureJudgement, checkCapture, nothingToRead, type WireMachines } from '../check.ts'
 import type { Survey } from './survey.ts'
 import { timelineRecorder } from './timeline.ts'
 import { type Unread, unwrap } from './unwrap.ts'
@@ -11,7 +11,7 @@ export function checkKnet(
   datagrams: Iterable<Datagram | CaptureFault>,
   survey: Survey,
   keys: readonly Uint8Array[],
-  laws: WireLaws,
+  machines: WireMachines,
 ): CaptureJudgement {
   const recorder = timelineRecorder(survey)
   const unread = { sealed: 0, damaged: 0, 'other channel': 0 }
@@ -23,7 +23,7 @@ export function checkKnet(
     return one
   }
   // An iterator without `return` stays open when the check stops early.
-  const verdict = checkCapture({ [Symbol.iterator]: () => ({ next }) }, laws, survey.begin)
+  const verdict = checkCapture({ [Symbol.iterator]: () => ({ next }) }, machines, survey.begin)
   while (!next().done);
   const knet = recorder.end()
   if (knet.frames === 0) return undetermined({ ...verdict, notes: [] }, describeMissingKey(survey, keys))

@@ -8,7 +8,7 @@ import { calmLinks } from '../../../../src/simulate/sim-net.ts'
 import { modelsOf } from '../../../../src/spec-loader/load.ts'
 import { conform } from '../conform.ts'
 import type { Judgement } from '../judgement.ts'
-import { lawsOf } from '../laws.ts'
+import { linkRelease } from '../linked-release.ts'
 import { byNode, judged, line, specsOf } from '../testing/runs.ts'
 
 const lamps = (properties: string, more = '') =>
@@ -191,8 +191,8 @@ describe('every property', async () => {
       sim.signal(self, rec({ kind: 'Toggle' }))
       sim.run(10 * self)
     }
-    const laws = await lawsOf(specs.program)
-    const generated = judged(files, names => conform(names, laws))
+    const release = await linkRelease(specs.program)
+    const generated = judged(files, names => conform(names, release))
     expect(outcomes(generated)).toMatchObject({ all: 'held', Firsts: 'violated at b:3', each: 'met at b:3' })
     expect(judged([files[0], [line(2, 'start')]], specs).judgement).toBe('accepted')
     expect(judged([files[0], [line(2, 'start'), toggle(2)]], specs).judgement).toBe('rejected')

@@ -16,7 +16,7 @@ export async function specsOf(text: string): Promise<Specs> {
 export type File = readonly (object | string)[]
 
 /** Writes the lines to temporary files and checks them. The verdict names the files a, b, c. */
-export function judged(files: readonly File[], judge: PlainOptions | ((files: string[]) => Judgement)): Judgement {
+export function judged(files: readonly File[], verdictOf: PlainOptions | ((files: string[]) => Judgement)): Judgement {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-plain-'))
   try {
     const names = files.map((lines, i) => {
@@ -24,7 +24,7 @@ export function judged(files: readonly File[], judge: PlainOptions | ((files: st
       writeFileSync(name, lines.map(line => (typeof line === 'string' ? line : JSON.stringify(line))).join('\n'))
       return name
     })
-    const judgement = typeof judge === 'function' ? judge(names) : conformPlain(names, judge)
+    const judgement = typeof verdictOf === 'function' ? verdictOf(names) : conformPlain(names, verdictOf)
     return JSON.parse(JSON.stringify(judgement).replaceAll(folder + path.sep, ''))
   } finally {
     rmSync(folder, { recursive: true })

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Line has the keys of a line that `muster conform` judges: name, fields, from, to, state.
+// Line has the keys of a line that `muster conform` checks: name, fields, from, to, state.
 type Line map[string]any
 
 // Tracer makes one write for each line: give it a file opened with os.O_APPEND, and no buffer.

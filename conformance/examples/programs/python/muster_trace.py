@@ -1,4 +1,4 @@
-"""Writes the lines that `muster conform` judges."""
+"""Writes the lines that `muster conform` checks."""
 import json
 import time
 

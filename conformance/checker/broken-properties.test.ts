@@ -10,30 +10,30 @@ import { interpretMachine } from '../../src/lang/interpret/machine.ts'
 import type { TProgram } from '../../src/lang/typed.ts'
 import { createSim } from '../../src/simulate/sim.ts'
 import { calmLinks } from '../../src/simulate/sim-net.ts'
-import { lawsOneByOne } from './broken-laws.ts'
-import { checkCapture } from './captures/judge.ts'
+import { withInterpreter } from './broken-properties.ts'
+import { checkCapture } from './captures/check.ts'
 import { captured, formed } from './captures/testing/ring.ts'
-import { judgeLogs } from './logs/judge.ts'
+import { checkLogs } from './logs/check.ts'
 import { linesOf, logsOf } from './logs/testing/logs.ts'
 import { conform } from './traces/conform.ts'
-import { lawsOf } from './traces/laws.ts'
+import { linkRelease } from './traces/linked-release.ts'
 
 function specs(text: string): TProgram {
   const { program, diagnostics } = check([{ module: 'm', file: 'm.mu', text }])
   if (!program) throw new Error(diagnostics.map(one => `${one.span.line}: ${one.message}`).join('\n'))
   return program
 }
-function lawsIn(text: string) {
+function releaseIn(text: string) {
   const program = specs(text)
   const typed = program.modules.get('m')?.machines[0]
   if (!typed) throw new Error('no monitor')
-  return lawsOneByOne(interpretMachine(typed, program), program)
+  return withInterpreter(interpretMachine(typed, program), program)
 }
 const muster = (law: string, where: string) =>
   `internal error in Muster: property ${law} has a runtime error at m.mu:${where}`
 
 describe('a law that breaks off rejects no log', () => {
-  const laws = lawsIn(`
+  const monitor = releaseIn(`
 signal LogGap
 signal LogMembers(members: set<Node>)
 signal LogPrimary(primary: bool)
@@ -47,26 +47,26 @@ monitor LogLaws {
   on LogPrimary(primary) at node { told := 1 div told }
 }
 `)
-  const judge = (...said: string[]) => judgeLogs(logsOf({ 1: said }), laws)
+  const verdictOf = (...said: string[]) => checkLogs(logsOf({ 1: said }), monitor)
 
   test('and is told with its place', async () => {
-    expect(await judge('QUORUM Members[1]: 1', 'QUORUM Members[2]: 1 2')).toMatchObject({
+    expect(await verdictOf('QUORUM Members[1]: 1', 'QUORUM Members[2]: 1 2')).toMatchObject({
       judgement: 'undetermined',
       reasons: [`${muster('odd', '9:17')}: 1 div 0, first for logs/n1:1:56`],
       judged: 2,
     })
   })
-  test('while the others judge on', async () => {
-    expect(await judge('QUORUM Members[1]: 1', 'QUORUM Members[3]: 1 2 3')).toMatchObject({
+  test('while the others are still checked', async () => {
+    expect(await verdictOf('QUORUM Members[1]: 1', 'QUORUM Members[3]: 1 2 3')).toMatchObject({
       judgement: 'rejected',
       rejection: { line: 2, law: 'few' },
       notes: [expect.stringContaining(`property odd: ${muster('odd', '9:17')}`), expect.anything()],
     })
   })
-  test('nor does a monitor that breaks off outside its laws', async () => {
+  test('nor does a monitor that breaks off outside its assertions', async () => {
     const primary = 'QUORUM This node is within the primary component and will provide service.'
-    expect(await judge(primary)).toMatchObject({ reasons: [expect.stringContaining(muster('LogLaws', '12:'))] })
-    expect(await judge(primary, 'QUORUM Members[3]: 1 2 3')).toMatchObject({ rejection: { law: 'few' } })
+    expect(await verdictOf(primary)).toMatchObject({ reasons: [expect.stringContaining(muster('LogLaws', '12:'))] })
+    expect(await verdictOf(primary, 'QUORUM Members[3]: 1 2 3')).toMatchObject({ rejection: { law: 'few' } })
   })
 })
 
@@ -77,12 +77,12 @@ test('a start of which the log tells no members breaks no law off', async () => 
     'QUORUM Members[1]: 1',
   ]
   expect(linesOf(said)).toHaveLength(3)
-  expect(await judgeLogs(logsOf({ 1: said }), LogLaws as AnyMachine)).toMatchObject({ judgement: 'accepted' })
+  expect(await checkLogs(logsOf({ 1: said }), LogLaws as AnyMachine)).toMatchObject({ judgement: 'accepted' })
 })
 
 test('a law that breaks off rejects no capture', () => {
-  const laws = (most: number) =>
-    lawsIn(`
+  const monitor = (most: number) =>
+    releaseIn(`
 signal JoinSent
 signal CommitTokenSent
 monitor WireLaws {
@@ -94,20 +94,20 @@ monitor WireLaws {
   }
 }
 `)
-  const judge = (most: number) => checkCapture(captured(formed), { laws: laws(most), evs: Evs as AnyMachine })
-  expect(judge(6)).toMatchObject({
+  const verdictOf = (most: number) => checkCapture(captured(formed), { monitor: monitor(most), evs: Evs as AnyMachine })
+  expect(verdictOf(6)).toMatchObject({
     judgement: 'undetermined',
     reasons: [`${muster('odd', '7:17')}: 1 div 0, first for packet 0`],
     datagrams: formed.length,
   })
-  expect(judge(5)).toMatchObject({ rejection: { packet: 5, law: 'few' }, notes: [expect.stringContaining('odd')] })
+  expect(verdictOf(5)).toMatchObject({ rejection: { packet: 5, law: 'few' }, notes: [expect.stringContaining('odd')] })
 })
 
 describe('a property that breaks off rejects no trace', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-broken-'))
   afterAll(() => rmSync(folder, { recursive: true }))
 
-  async function judge(most: number) {
+  async function verdictOf(most: number) {
     const program = specs(`
 signal Counted(x: int)
 machine Clock {
@@ -150,19 +150,19 @@ model M {
     const file = path.join(folder, `${most}.jsonl`)
     writeFileSync(file, `${lines.join('\n')}\n`)
     // Event by event, as the machines of Muster's own nodes are judged.
-    const { machineOf, judgeOf } = await lawsOf(program)
-    return conform([file], { machineOf, judgeOf })
+    const { machineOf, checkerOf } = await linkRelease(program)
+    return conform([file], { machineOf, checkerOf })
   }
 
-  test('and is told with its place, as are laws of monitors', async () => {
-    expect(await judge(9)).toMatchObject({
+  test('and is reported with its position, as are assertions of monitors', async () => {
+    expect(await verdictOf(9)).toMatchObject({
       judgement: 'undetermined',
       reasons: [expect.stringContaining(muster('uneven', '')), expect.stringContaining(muster('odd', ''))],
       properties: ['Counts', 'few'],
     })
   })
-  test('while the others judge on', async () => {
-    expect(await judge(4)).toMatchObject({
+  test('while the others are still checked', async () => {
+    expect(await verdictOf(4)).toMatchObject({
       judgement: 'rejected',
       rejection: { why: expect.stringMatching(/^fewTold/) },
     })

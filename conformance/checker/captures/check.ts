@@ -1,6 +1,6 @@
 /*
  * Checks a packet capture of Totem against the monitor in `spec/totem/properties/wire.mu`. `decode` turns datagrams into messages, and `signals`
- * turns those into the monitor's inputs. `knet/` extracts the messages from knet frames. `judge-file` combines them for one file.
+ * turns those into the monitor's inputs. `knet/` extracts the messages from knet frames. `check-file` combines them for one file.
  */
 import {
   type AnyMachine,
@@ -13,7 +13,7 @@ import {
 import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
 import type { TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/spec-loader/load.ts'
-import { type Laws, lawsOneByOne, noteBroken, sayBroken, stepper } from '../broken-laws.ts'
+import { type Monitor, noteBroken, sayBroken, stepper, withInterpreter } from '../broken-properties.ts'
 import { describeEndpoints, describeEvent, sender, subjectOf } from './describe.ts'
 import type { KnetTimeline } from './knet/timeline.ts'
 import { signalSource, type WireEvent } from './signals.ts'
@@ -35,6 +35,7 @@ interface CaptureCoverage {
   /** The number of datagrams that were accepted. */
   readonly datagrams: number
   readonly nodes: readonly NodeId[]
+  /** The name of the monitor. This field and `law` have the names under which the JSON was released. */
   readonly laws: string
   /** The checks that were skipped, with reasons. */
   readonly notes: readonly string[]
@@ -61,17 +62,17 @@ interface CaptureRejection {
 }
 
 /** The monitor, and the machine that defines the messages. */
-export interface WireLaws {
-  readonly laws: Laws
+export interface WireMachines {
+  readonly monitor: Monitor
   readonly evs: AnyMachine
 }
 
 /** Returns `undefined` if the specs lack `WireLaws` or `Evs`. */
-export async function wireLawsOf(program: TProgram): Promise<WireLaws | undefined> {
+export async function wireMachinesOf(program: TProgram): Promise<WireMachines | undefined> {
   const known = machinesOf(program)
   if (!known.has('WireLaws') || !known.has('Evs')) return undefined
   const machineOf = await linkMachines(program)
-  return { laws: lawsOneByOne(machineOf('WireLaws'), program), evs: machineOf('Evs') }
+  return { monitor: withInterpreter(machineOf('WireLaws'), program), evs: machineOf('Evs') }
 }
 
 export const nothingToRead = 'it contains no readable corosync traffic'
@@ -86,15 +87,15 @@ const maxReported = 6
  */
 export function checkCapture(
   datagrams: Iterable<Datagram | CaptureFault>,
-  { laws, evs }: WireLaws,
+  { monitor, evs }: WireMachines,
   since?: number,
 ): CaptureJudgement {
-  const context = contextOf(laws)
-  const { step, broken } = stepper(laws)
+  const context = contextOf(monitor)
+  const { step, broken } = stepper(monitor)
   const { toEvent, tally } = signalSource(evs)
   const nodes = new Set<NodeId>()
   const recent: WireEvent[] = []
-  let state: MachineState = laws.initial(context)
+  let state: MachineState = monitor.initial(context)
   let checked = 0
   let begin = since
   let missing: readonly string[] = []
@@ -102,7 +103,7 @@ export function checkCapture(
   const coverage = (more = broken().map(noteBroken)): CaptureCoverage => ({
     datagrams: checked,
     nodes: [...nodes].sort((a, b) => a - b),
-    laws: laws.name,
+    laws: monitor.name,
     notes: [
       ...more,
       ...missing,
@@ -140,7 +141,7 @@ export function checkCapture(
     state = next.state
     for (const effect of next.effects)
       if (effect.kind === 'failed') {
-        const site = laws.sites[effect.site]
+        const site = monitor.sites[effect.site]
         return { law: effect.property, ...(site && { site }) }
       }
     return undefined
@@ -157,9 +158,9 @@ function describeDamage({ error, offset }: CaptureFault, checked: number): strin
   return `the file is damaged at offset ${offset}: ${error}${before}`
 }
 
-function contextOf(laws: AnyMachine): Context<unknown> {
-  const made = laws.configure(0, {})
-  if ('refused' in made) throw new TypeError(`the monitor ${laws.name} has a configuration`)
+function contextOf(monitor: AnyMachine): Context<unknown> {
+  const made = monitor.configure(0, {})
+  if ('refused' in made) throw new TypeError(`the monitor ${monitor.name} has a configuration`)
   return { self: 0, config: made.config }
 }
 

@@ -12,19 +12,19 @@ import type { TProgram } from '../../src/lang/typed.ts'
 import { machinesOf } from '../../src/spec-loader/load.ts'
 
 /** A monitor of a spec. One of its assertions is called broken if it has a runtime error, not if it is violated. */
-export interface Laws extends AnyMachine {
+export interface Monitor extends AnyMachine {
   /** Returns an interpreted monitor, which passes an assertion's runtime error to the handler and continues with the other assertions. */
   readonly oneByOne?: (onError: AssertionErrorHandler) => AnyMachine
 }
 
-export function lawsOneByOne(machine: AnyMachine, program: TProgram): Laws {
+export function withInterpreter(machine: AnyMachine, program: TProgram): Monitor {
   const typed = machinesOf(program).get(machine.name)
   return typed ? { ...machine, oneByOne: onError => interpretMachine(typed, program, onError) } : machine
 }
 
 /** An assertion that could not be evaluated. That is a bug in Muster, and implies nothing about the cluster. */
-export interface BrokenLaw {
-  readonly law: string
+export interface BrokenProperty {
+  readonly property: string
   /** The position in the spec, and the runtime error that occurred there. */
   readonly why: string
   /** Describes the input that was being checked when the error first occurred. */
@@ -32,13 +32,13 @@ export interface BrokenLaw {
 }
 
 /** Formats the error as the reason for the verdict `undetermined`, which applies if no violation was found. */
-export function sayBroken({ law, why, at }: BrokenLaw): string {
-  return `internal error in Muster: property ${law} has a runtime error at ${why}${at === undefined ? '' : `, first for ${at}`}`
+export function sayBroken({ property, why, at }: BrokenProperty): string {
+  return `internal error in Muster: property ${property} has a runtime error at ${why}${at === undefined ? '' : `, first for ${at}`}`
 }
 
 /** Formats the error as a coverage note, which accompanies another verdict. */
-export function noteBroken(one: BrokenLaw): string {
-  return `property ${one.law}: ${sayBroken(one)}`
+export function noteBroken(one: BrokenProperty): string {
+  return `property ${one.property}: ${sayBroken(one)}`
 }
 
 /**
@@ -46,28 +46,28 @@ export function noteBroken(one: BrokenLaw): string {
  * checked. If the error is outside the assertions, the monitor does not process the input, and `step` returns the error (a `Breach`).
  * `sayAt` describes the input, and is called only for a new error.
  */
-export function stepper(laws: Laws): {
+export function stepper(monitor: Monitor): {
   readonly step: (
     context: Context<unknown>,
     state: MachineState,
     input: Input,
     sayAt?: () => string,
   ) => Step<MachineState> | Breach
-  readonly broken: () => readonly BrokenLaw[]
+  readonly broken: () => readonly BrokenProperty[]
 } {
-  // `laws.quick` is equivalent to `laws.step`, but faster.
-  const quick = laws.quick ?? laws.step
-  const broken = new Map<string, BrokenLaw>()
+  // `monitor.quick` is equivalent to `monitor.step`, but faster.
+  const quick = monitor.quick ?? monitor.step
+  const broken = new Map<string, BrokenProperty>()
   let at: (() => string) | undefined
   let interpreted: AnyMachine | undefined
 
-  const note: AssertionErrorHandler = (law, { message }) => {
-    const name = `${law} ${message}`
-    if (!broken.has(name)) broken.set(name, { law, why: message, ...(at && { at: at() }) })
+  const note: AssertionErrorHandler = (property, { message }) => {
+    const name = `${property} ${message}`
+    if (!broken.has(name)) broken.set(name, { property, why: message, ...(at && { at: at() }) })
   }
   /** Repeats a step in the interpreter. That is slow, so it is done only after a runtime error. */
   function separately(context: Context<unknown>, state: MachineState, input: Input): Step<MachineState> | undefined {
-    interpreted ??= laws.oneByOne?.(note)
+    interpreted ??= monitor.oneByOne?.(note)
     return interpreted?.step(context, state, input)
   }
 
@@ -84,7 +84,7 @@ export function stepper(laws: Laws): {
         } catch (error) {
           if (!(error instanceof Breach)) throw error
         }
-        note(laws.name, first)
+        note(monitor.name, first)
         return first
       }
     },

@@ -4,18 +4,18 @@ import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { packageRoot, readSources } from '../../../src/spec-loader/load.ts'
 import { programWith } from '../../../src/testing/shipped.ts'
+import { checkLogs, logMonitorOf } from './check.ts'
 import { explained } from './expected.ts'
-import { judgeLogs, logLawsOf } from './judge.ts'
 import { alone, boot, coarse, conf, formed, gather, joins, logsOf, lost, type Said, wholeRun } from './testing/logs.ts'
 
-let laws: AnyMachine
+let monitor: AnyMachine
 beforeAll(async () => {
-  laws = (await logLawsOf(await programWith('LogLaws'))) as AnyMachine
+  monitor = (await logMonitorOf(await programWith('LogLaws'))) as AnyMachine
 })
 
 const plain = readCorosyncConf(conf(), 'corosync.conf').conf as CorosyncConf
 type Logs = Readonly<Record<NodeId, readonly Said[]>>
-const judge = async (logs: Logs, of?: CorosyncConf) => await judgeLogs(logsOf(logs), laws, of)
+const verdictOf = async (logs: Logs, of?: CorosyncConf) => await checkLogs(logsOf(logs), monitor, of)
 
 const trio = { 1: '1.5', 2: '2.5', 3: '3.5' }
 const three = (node: NodeId) => formed(node, { seq: 9, from: trio, before: [node] })
@@ -142,26 +142,26 @@ const broken: readonly (readonly [law: string, log: readonly Said[], others?: Lo
   ],
 ]
 
-describe('the laws of logs', () => {
+describe('the properties of logs', () => {
   test.each([
     ['with debug', wholeRun],
     ['without', Object.fromEntries(Object.entries(wholeRun).map(([node, all]) => [node, coarse(all)]))],
   ])('take three nodes through a loss and a return, %s', async (_, logs) => {
-    const { judgement, nodes } = await judge(logs, plain)
+    const { judgement, nodes } = await verdictOf(logs, plain)
     expect([judgement, nodes]).toEqual(['accepted', [1, 2, 3]])
   })
   test('take each log from wherever it begins', async () => {
     for (let from = 0; from < wholeRun[3].length; from++) {
-      const judgement = await judge({ ...wholeRun, 3: wholeRun[3].slice(from) }, plain)
+      const judgement = await verdictOf({ ...wholeRun, 3: wholeRun[3].slice(from) }, plain)
       expect([from, judgement]).toEqual([from, expect.objectContaining({ judgement: 'accepted' })])
     }
   })
   test.each(broken.map(([law, log, others = {}]) => [law, log, others] as const))(
     '%s is broken by the last line, and by none before it',
     async (law, log, others) => {
-      const before = await judge({ ...others, 1: log.slice(0, -1) })
+      const before = await verdictOf({ ...others, 1: log.slice(0, -1) })
       expect(before).toMatchObject({ judgement: 'accepted' })
-      const after = await judge({ ...others, 1: log })
+      const after = await verdictOf({ ...others, 1: log })
       expect(after).toMatchObject({ judgement: 'rejected', rejection: { law } })
       // With two nodes, either log may be read first.
       if (Object.keys(others).length === 0) expect(after).toMatchObject({ rejection: { node: 1, line: log.length } })
@@ -176,11 +176,11 @@ describe('the laws of logs', () => {
     const from = Object.fromEntries(members.map(id => [id, `${id}.5`]))
     const ring = formed(1, { seq: 9, from, before: [1], ...(turns && { turns }) })
     const logs = { 1: [...first, ...ring] }
-    expect(await judge(logs)).toMatchObject({ judgement: 'accepted' })
-    expect(await judge(logs, plain)).toMatchObject({ judgement: 'rejected', rejection: { law } })
+    expect(await verdictOf(logs)).toMatchObject({ judgement: 'accepted' })
+    expect(await verdictOf(logs, plain)).toMatchObject({ judgement: 'rejected', rejection: { law } })
     // An operator may have changed the expected votes.
     const changed = { 1: [...first, 'CFG Config reload requested by node 2', ...ring] }
-    expect(await judge(changed, plain)).toMatchObject({ judgement: 'accepted' })
+    expect(await verdictOf(changed, plain)).toMatchObject({ judgement: 'accepted' })
   })
   test.each([
     ['  wait_for_all: 1\n', [1, 2, 3], undefined],
@@ -193,7 +193,7 @@ describe('the laws of logs', () => {
     const logs = {
       [node]: [...alone(node), joins, ...formed(node, { seq: 9, from, before: [node], ...(turns && { turns }) })],
     }
-    expect(await judge(logs, of)).toMatchObject({ judgement: 'accepted' })
+    expect(await verdictOf(logs, of)).toMatchObject({ judgement: 'accepted' })
   })
   test('a join that ends a commit or a recovery is told in as many lines as it takes', async () => {
     const ring = three(1)
@@ -211,7 +211,7 @@ describe('the laws of logs', () => {
     ]
     const later = formed(1, { seq: 13, from: trio, before: [1] })
     for (const end of ends)
-      expect(await judge({ 1: [...first, ...end, ...later] })).toMatchObject({ judgement: 'accepted' })
+      expect(await verdictOf({ 1: [...first, ...end, ...later] })).toMatchObject({ judgement: 'accepted' })
   })
   test('the phases may begin anywhere, as `debug` is switched on and off while a node runs', async () => {
     const given = [
@@ -225,7 +225,7 @@ describe('the laws of logs', () => {
     const later = formed(1, { seq: 17, from: { 1: '1.d', 2: '1.d' }, before: [1, 2, 3] })
     for (let from = 0; from < details.length; from++) {
       const log = [...coarse(alone(1)), ...coarse(details.slice(0, from)), ...details.slice(from), ...coarse(later)]
-      expect([from, await judge({ 1: log })]).toEqual([from, expect.objectContaining({ judgement: 'accepted' })])
+      expect([from, await verdictOf({ 1: log })]).toEqual([from, expect.objectContaining({ judgement: 'accepted' })])
     }
   })
   test('each is broken by some test, and has words of what is expected', () => {

@@ -3,9 +3,9 @@ import { type BoothConf, readBoothConf } from '../../../src/formats/booth/booth-
 import { encodeDatagram } from '../../../src/runtime/tickets/wire.ts'
 import { generatedMachines } from '../../../src/spec-loader/load.ts'
 import { reportCapture } from '../captures/report.ts'
-import { boothIn, checkTickets } from './judge.ts'
+import { boothIn, checkTickets } from './check.ts'
 
-const laws = (await generatedMachines(['TicketLaws'])).get('TicketLaws')
+const monitor = (await generatedMachines(['TicketLaws'])).get('TicketLaws')
 
 /** A heartbeat of this owner, and the answer of member 3. */
 function renewal(owner: number, seconds: number) {
@@ -18,18 +18,20 @@ function renewal(owner: number, seconds: number) {
 }
 
 test('a second owner is named while the lease of the first is valid, and not after it', () => {
-  if (!laws) throw new Error('gen/ is empty')
-  const judged = (seconds: number) => checkTickets(boothIn([...renewal(1, 0), ...renewal(2, seconds)]), laws)
+  if (!monitor) throw new Error('gen/ is empty')
+  const judged = (seconds: number) => checkTickets(boothIn([...renewal(1, 0), ...renewal(2, seconds)]), monitor)
   expect(judged(5)).toMatchObject({ judgement: 'rejected', rejection: { law: 'oneOwner', node: 2 } })
   expect(judged(7)).toMatchObject({ judgement: 'accepted' })
 })
 
 test('a booth.conf gives the lease and the names, and one of other members decides nothing', () => {
-  if (!laws) throw new Error('gen/ is empty')
+  if (!monitor) throw new Error('gen/ is empty')
   const conf = readBoothConf('site = east\nsite = west\narbitrator = far\nticket = shop\n', 'booth.conf')
     .conf as BoothConf
   const heard = boothIn([...renewal(1, 0), ...renewal(2, 7)])
   const members = conf.members.map((one, i) => ({ ...one, id: i + 1 }))
-  expect(reportCapture({ file: 'f', ...checkTickets(heard, laws, { ...conf, members }) })).toContain('west owns it now')
-  expect(checkTickets(heard, laws, conf).judgement).toBe('undetermined')
+  expect(reportCapture({ file: 'f', ...checkTickets(heard, monitor, { ...conf, members }) })).toContain(
+    'west owns it now',
+  )
+  expect(checkTickets(heard, monitor, conf).judgement).toBe('undetermined')
 })

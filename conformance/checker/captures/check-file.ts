@@ -1,17 +1,21 @@
 import { type CaptureFault, emptyTally, readCapture } from '../../../src/formats/pcap.ts'
+import { type CaptureJudgement, checkCapture, type WireMachines } from './check.ts'
 import type { RingDatagram } from './decode.ts'
-import { type CaptureJudgement, checkCapture, type WireLaws } from './judge.ts'
 import { checkKnet } from './knet/check.ts'
 import { survey } from './knet/survey.ts'
 import { type Unwrapping, unwrap } from './knet/unwrap.ts'
 import { isMerged } from './merged.ts'
 
 /** Checks a capture file. If the way in which it was captured prevents a verdict, the result gives the cause and a remedy. */
-export function checkCaptureFile(file: Uint8Array, laws: WireLaws, keys: readonly Uint8Array[] = []): CaptureJudgement {
+export function checkCaptureFile(
+  file: Uint8Array,
+  machines: WireMachines,
+  keys: readonly Uint8Array[] = [],
+): CaptureJudgement {
   const packets = emptyTally()
   const knet = survey(readCapture(file), keys)
   const datagrams = readCapture(file, packets)
-  const verdict = knet ? checkKnet(datagrams, knet, keys, laws) : checkCapture(datagrams, laws)
+  const verdict = knet ? checkKnet(datagrams, knet, keys, machines) : checkCapture(datagrams, machines)
   if (verdict.judgement === 'rejected' && isMerged(readRing(file, keys, 'keep'))) return outOfOrder(verdict)
   return packets.cutOff > 0 ? withTruncation(verdict, packets.cutOff) : verdict
 }

@@ -12,7 +12,7 @@ import { type Difference, differences } from './compare.ts'
 
 type Judgement = 'accepted' | 'rejected' | 'undetermined'
 
-export interface JudgedTransition {
+export interface CheckedTransition {
   readonly number: number
   readonly input: string
   /** The log file and line that report its calculation. */
@@ -26,9 +26,9 @@ export interface JudgedTransition {
   readonly differences: readonly Difference[]
 }
 
-export interface JudgedSeries {
+export interface CheckedSeries {
   readonly judgement: Judgement
-  readonly transitions: readonly JudgedTransition[]
+  readonly transitions: readonly CheckedTransition[]
   /** The checks that were skipped, with reasons. */
   readonly notes: readonly string[]
 }
@@ -42,7 +42,7 @@ interface Replayable {
 }
 
 /** Compares the logged transitions of one input with the policy engine's result for that input. */
-export function checkTransitions(input: string, root: Element, log: TransitionLog): readonly JudgedTransition[] {
+export function checkTransitions(input: string, root: Element, log: TransitionLog): readonly CheckedTransition[] {
   return replaysOf(input, root, log).map(({ logged: one, inTime, run }) => {
     const found = run().differences
     const doubt = { line: one.line, text: `${input} was saved at another time: it may have been overwritten since` }
@@ -121,8 +121,8 @@ function worstOf(all: readonly Judgement[]): Judgement {
 export function seriesOf(
   inputs: readonly string[],
   logs: readonly TransitionLog[],
-  judged: readonly JudgedTransition[],
-): JudgedSeries {
+  judged: readonly CheckedTransition[],
+): CheckedSeries {
   const used = new Set(judged.map(one => one.input))
   const unused = inputs.filter(one => !used.has(one))
   const without = logs.reduce((sum, log) => sum + log.others + log.transitions.length, 0) - judged.length

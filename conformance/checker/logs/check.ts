@@ -12,7 +12,7 @@ import { timeIn } from '../../../src/formats/log-times.ts'
 import type { TProgram } from '../../../src/lang/typed.ts'
 import { machineConfigs } from '../../../src/runtime/control/configure.ts'
 import { linkMachines, machinesOf } from '../../../src/spec-loader/load.ts'
-import { type Laws, lawsOneByOne, noteBroken, sayBroken, stepper } from '../broken-laws.ts'
+import { type Monitor, noteBroken, sayBroken, stepper, withInterpreter } from '../broken-properties.ts'
 import { expectedBy } from './expected.ts'
 import type { LogTally } from './listen.ts'
 import { gap, type MergedItem, merged } from './merge.ts'
@@ -31,6 +31,7 @@ interface LogCoverage {
   readonly judged: number
   readonly lines: number
   readonly nodes: readonly NodeId[]
+  /** The name of the monitor. This field and `law` have the names under which the JSON was released. */
   readonly laws: string
   /** The parts of the input that were not checked, and why. */
   readonly notes: readonly string[]
@@ -56,9 +57,9 @@ interface LogRejection extends LogPlace {
 }
 
 /** Returns the monitor for logs, or `undefined` if the specs have none. */
-export async function logLawsOf(program: TProgram): Promise<Laws | undefined> {
+export async function logMonitorOf(program: TProgram): Promise<Monitor | undefined> {
   if (!machinesOf(program).has('LogLaws')) return undefined
-  return lawsOneByOne((await linkMachines(program))('LogLaws'), program)
+  return withInterpreter((await linkMachines(program))('LogLaws'), program)
 }
 
 const started = rec({ kind: 'LogStart' }) as Named
@@ -77,12 +78,16 @@ const telling = ['LogFormed', 'LogSyncMembers', 'LogMembers', 'LogPrimary']
  * Checks the logs of one cluster against the properties, up to the first violation. With `conf`, the logged quorum
  * state is also checked against the votes. It makes one pass, so memory does not grow with the logs.
  */
-export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: CorosyncConf): Promise<LogJudgement> {
-  const context = contextOf(laws)
-  const { step, broken } = stepper(laws)
+export async function checkLogs(
+  all: readonly NodeLogs[],
+  monitor: Monitor,
+  conf?: CorosyncConf,
+): Promise<LogJudgement> {
+  const context = contextOf(monitor)
+  const { step, broken } = stepper(monitor)
   const tallies: LogTally[] = []
   const kept = new Map<NodeId, MergedItem[]>()
-  let state: MachineState = laws.initial(context)
+  let state: MachineState = monitor.initial(context)
   let judged = 0
   let repeated = 0
   /** Reports of restarts that were not logged, but without which a line would violate a property. */
@@ -93,7 +98,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
     judged,
     lines: tallies.reduce((sum, one) => sum + one.lines, 0),
     nodes: all.map(({ node }) => node).sort((a, b) => a - b),
-    laws: laws.name,
+    laws: monitor.name,
     notes: [...notes, ...(repeated > 0 ? [`lines next to repeated ones: ${repeated}`] : []), ...notesOf(tallies, conf)],
   })
 
@@ -123,7 +128,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
     state = next.state
     for (const effect of next.effects)
       if (effect.kind === 'failed') {
-        const site = laws.sites[effect.site]
+        const site = monitor.sites[effect.site]
         return { law: effect.property, ...(site && { site }) }
       }
     return undefined
@@ -179,9 +184,9 @@ interface Broken {
   readonly site?: Site
 }
 
-function contextOf(laws: Laws): Context<unknown> {
-  const made = laws.configure(0, {})
-  if ('refused' in made) throw new TypeError(`the monitor ${laws.name} has a configuration`)
+function contextOf(monitor: Monitor): Context<unknown> {
+  const made = monitor.configure(0, {})
+  if ('refused' in made) throw new TypeError(`the monitor ${monitor.name} has a configuration`)
   return { self: 0, config: made.config }
 }
 

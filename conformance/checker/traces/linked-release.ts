@@ -2,7 +2,7 @@ import { type AnyMachine, Breach } from '../../../src/core/machine.ts'
 import type { Stack } from '../../../src/core/stack.ts'
 import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/spec-loader/load.ts'
-import { lawsOneByOne, stepper } from '../broken-laws.ts'
+import { stepper, withInterpreter } from '../broken-properties.ts'
 import { checkHistory } from './history/check.ts'
 import type { History } from './history/history.ts'
 import { orderOf } from './history/order.ts'
@@ -13,22 +13,22 @@ import { propertyChecker } from './properties.ts'
 import type { PropertyChecker } from './property-checker.ts'
 import { readsOf } from './reads.ts'
 
-/** The reducers and properties that traces are checked against. */
-export interface Laws {
+/** The reducers and properties of one release, which its traces are checked against. */
+export interface Release {
   /** A node may have run corosync between a stop and its next start, so its messages from that time are not verified. */
   readonly mixed?: boolean
   /** Other releases that some nodes or incarnations ran. */
-  readonly others?: readonly Laws[]
+  readonly others?: readonly Release[]
   /** Returns the reducer with this name and source hash, or the reason why it is unavailable. */
   readonly machineOf: (name: string, hash: string) => AnyMachine | { readonly missing: string }
   /** Creates the checker for a run of these stacks. It skips the monitors and properties named in `without`. */
-  readonly judgeOf: (
+  readonly checkerOf: (
     stacks: readonly Stack[],
     model: string | undefined,
     without: ReadonlySet<string>,
   ) => PropertyChecker | { readonly none: string }
-  /** Returns a checker for a user's own machines, which then replaces that of `judgeOf`. */
-  readonly historyJudgeOf?: (stacks: readonly Stack[], model: string | undefined) => HistoryChecker | undefined
+  /** Returns a checker for a user's own machines, which then replaces that of `checkerOf`. */
+  readonly historyCheckerOf?: (stacks: readonly Stack[], model: string | undefined) => HistoryChecker | undefined
 }
 
 /** Checks the properties once all steps are known. */
@@ -38,7 +38,7 @@ export interface HistoryChecker {
 }
 
 /** Links the machines and models of a program. A trace of another version of a machine is not checked. */
-export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
+export async function linkRelease(program: TProgram, model?: string): Promise<Release> {
   const machineOf = await linkMachines(program)
   const known = machinesOf(program)
   return {
@@ -51,7 +51,7 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
         missing: `it ran another text of ${name} (hash ${short(hash)}, now ${short(machine.hash)}); pass that version with --spec FOLDER`,
       }
     },
-    historyJudgeOf: (stacks, named) => {
+    historyCheckerOf: (stacks, named) => {
       const found = modelFor(stacks, program, model ?? named)
       if ('none' in found || !stacks.some(stack => hasUserMachine(stack.machines))) return undefined
       const subject = { program, machineOf, model: found, alone: model !== undefined }
@@ -61,7 +61,7 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
           checkHistory({ ...subject, history }, orderOf(history, found.world.duplicating > 0), coverage),
       }
     },
-    judgeOf: (stacks, named, without) => {
+    checkerOf: (stacks, named, without) => {
       const monitors: ReturnType<typeof faultTolerant>[] = []
       const monitorOf = (name: string) => {
         const made = faultTolerant(machineOf(name), program)
@@ -77,7 +77,7 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
 
 /** Wraps a monitor so that a runtime error in one assertion does not stop the others from being checked. */
 function faultTolerant(machine: AnyMachine, program: TProgram) {
-  const { step, broken } = stepper(lawsOneByOne(machine, program))
+  const { step, broken } = stepper(withInterpreter(machine, program))
   const checked: AnyMachine = {
     ...machine,
     step: (context, state, input) => {

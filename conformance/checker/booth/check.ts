@@ -3,7 +3,7 @@ import { rec } from '../../../src/core/value.ts'
 import type { BoothConf } from '../../../src/formats/booth/booth-conf.ts'
 import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
 import { decodeDatagram, type Datagram as Message } from '../../../src/runtime/tickets/wire.ts'
-import type { CaptureJudgement } from '../captures/judge.ts'
+import type { CaptureJudgement } from '../captures/check.ts'
 
 interface BoothPacket {
   readonly datagram: Datagram
@@ -22,9 +22,9 @@ export function boothIn(datagrams: Iterable<Datagram | CaptureFault>): readonly 
 }
 
 /** Checks that no ticket has two owners at once. Without `conf`, the members and leases are inferred from the packets. */
-export function checkTickets(all: readonly BoothPacket[], laws: AnyMachine, conf?: BoothConf): CaptureJudgement {
-  const made = laws.configure(0, {})
-  if ('refused' in made) throw new TypeError(`the monitor ${laws.name} has a configuration`)
+export function checkTickets(all: readonly BoothPacket[], monitor: AnyMachine, conf?: BoothConf): CaptureJudgement {
+  const made = monitor.configure(0, {})
+  if ('refused' in made) throw new TypeError(`the monitor ${monitor.name} has a configuration`)
   const context = { self: 0, config: made.config }
   const packets = all.filter(({ message }) => !conf || isConfigured(message, conf))
   const members = new Set<NodeId>(packets.map(one => one.message.from))
@@ -40,7 +40,7 @@ export function checkTickets(all: readonly BoothPacket[], laws: AnyMachine, conf
   const coverage = (datagrams: number) => ({
     datagrams,
     nodes: [...members].sort((a, b) => a - b),
-    laws: laws.name,
+    laws: monitor.name,
     notes,
     addresses,
   })
@@ -51,8 +51,8 @@ export function checkTickets(all: readonly BoothPacket[], laws: AnyMachine, conf
     const { ticket, from, leader } = message
     const after = datagram.time - begin
     const step = (signal: object) => {
-      const state = states.get(ticket) ?? laws.initial(context)
-      const next = laws.step(context, state, { kind: 'signal', signal: rec(signal) as never, at: from })
+      const state = states.get(ticket) ?? monitor.initial(context)
+      const next = monitor.step(context, state, { kind: 'signal', signal: rec(signal) as never, at: from })
       states.set(ticket, next.state)
       return next.effects.find(effect => effect.kind === 'failed')
     }
@@ -61,7 +61,7 @@ export function checkTickets(all: readonly BoothPacket[], laws: AnyMachine, conf
     const signal = signalOf(message, Math.floor(after / 1000))
     const broken = signal && step(signal)
     if (!broken) continue
-    const site = laws.sites[broken.site]
+    const site = monitor.sites[broken.site]
     const rejection = {
       packet: datagram.index,
       time: datagram.time,

@@ -5,14 +5,14 @@ import { rec } from '../../../src/core/value.ts'
 import type { CommitToken, OrfToken } from '../../../src/formats/totem/packet.ts'
 import { packageRoot, readSources } from '../../../src/spec-loader/load.ts'
 import { programWith } from '../../../src/testing/shipped.ts'
-import { checkCapture, type WireLaws, wireLawsOf } from './judge.ts'
+import { checkCapture, type WireMachines, wireMachinesOf } from './check.ts'
 import { signalSource } from './signals.ts'
 import * as r from './testing/ring.ts'
 import { captured, capturedTwice, commit, formed, join, passedOn, plain, type Sent, token } from './testing/ring.ts'
 
-let laws: WireLaws
+let wire: WireMachines
 beforeAll(async () => {
-  laws = (await wireLawsOf(await programWith('WireLaws', 'Evs'))) as WireLaws
+  wire = (await wireMachinesOf(await programWith('WireLaws', 'Evs'))) as WireMachines
 })
 
 const nodeid = (id: number) => ({ header: { nodeid: id, targetNodeid: 0 } })
@@ -72,20 +72,20 @@ const broken: readonly (readonly [law: string, before: readonly Sent[], last: Se
   ['spokenByRep', formed, r.mergeDetect(2, 1)],
 ]
 
-describe('the laws of the wire', () => {
+describe('the properties of the wire', () => {
   test('accept a ring from its joins to a leave', () => {
-    const { judgement, datagrams, nodes, notes } = checkCapture(captured(r.wholeRun), laws)
+    const { judgement, datagrams, nodes, notes } = checkCapture(captured(r.wholeRun), wire)
     expect([judgement, datagrams, nodes, notes]).toEqual(['accepted', r.wholeRun.length, [1, 2, 3], []])
   })
   test('accept it whichever packets are missing', () => {
     for (let from = 0; from < r.wholeRun.length; from++)
       for (const count of [1, 2, 5, 20]) {
         const some = r.wholeRun.filter((_, i) => i < from || i >= from + count)
-        expect([from, count, checkCapture(captured(some), laws).judgement]).toEqual([from, count, 'accepted'])
+        expect([from, count, checkCapture(captured(some), wire).judgement]).toEqual([from, count, 'accepted'])
       }
   })
   test.each(broken)('%s is broken by the last packet, and by none before it', (law, before, last) => {
-    const judgement = checkCapture(captured([...before, last]), laws)
+    const judgement = checkCapture(captured([...before, last]), wire)
     expect(judgement).toMatchObject({ judgement: 'rejected', rejection: { law, packet: before.length } })
   })
   test('each is broken by some test', () => {
@@ -98,8 +98,8 @@ describe('the laws of the wire', () => {
   })
   test('a router shows each packet twice, and the second is its arrival', () => {
     const twice = capturedTwice(r.wholeRun)
-    expect(checkCapture(twice, laws).judgement).toBe('accepted')
-    const { toEvent } = signalSource(laws.evs)
+    expect(checkCapture(twice, wire).judgement).toBe('accepted')
+    const { toEvent } = signalSource(wire.evs)
     const arrived = twice.flatMap(one => toEvent(one)?.signal.kind ?? []).filter(kind => kind.endsWith('Arrived'))
     const ofTokens = r.wholeRun.filter(({ packet }) => packet.kind === 'OrfToken').length
     const ofMessages = r.wholeRun.filter(({ packet }) => packet.kind === 'Mcast').length
@@ -108,7 +108,7 @@ describe('the laws of the wire', () => {
   test('what arrives is what was sent', () => {
     const monitor = listener()
     for (const one of captured(formed)) monitor.feed(one)
-    const other = signalSource(laws.evs).toEvent(captured([token(12, 5)])[0] as never)?.signal as Named & {
+    const other = signalSource(wire.evs).toEvent(captured([token(12, 5)])[0] as never)?.signal as Named & {
       token: OrfToken
     }
     expect(monitor.take(rec({ kind: 'TokenArrived', token: other.token }) as Named, 2)).toEqual(['arrivesAsSent'])
@@ -137,13 +137,13 @@ describe('the laws of the wire', () => {
 
 /** The monitor by itself, to look at what it keeps. */
 function listener() {
-  const made = laws.laws.configure(0, {})
+  const made = wire.monitor.configure(0, {})
   if ('refused' in made) throw new Error('refused')
   const context = { self: 0, config: made.config }
-  const { toEvent } = signalSource(laws.evs)
-  let state: MachineState = laws.laws.initial(context)
+  const { toEvent } = signalSource(wire.evs)
+  let state: MachineState = wire.monitor.initial(context)
   const take = (signal: Named, at: number) => {
-    const step = laws.laws.step(context, state, { kind: 'signal', signal, at })
+    const step = wire.monitor.step(context, state, { kind: 'signal', signal, at })
     state = step.state
     return step.effects.flatMap(effect => (effect.kind === 'failed' ? [effect.property] : []))
   }

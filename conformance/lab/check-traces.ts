@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import type { Judgement } from '../checker/traces/judgement.ts'
 
-export interface JudgeRequest {
+export interface CheckRequest {
   readonly files: readonly string[]
   /** Some nodes ran corosync between a stop and their next start. */
   readonly mixed: boolean
@@ -14,7 +14,7 @@ let thread: Worker | undefined
 let latest: Promise<unknown> = Promise.resolve()
 
 /** Checks traces. One thread keeps the specs loaded, while the main thread serves the labs that still run. */
-export function judge(request: JudgeRequest): Promise<Judgement> {
+export function checkTraces(request: CheckRequest): Promise<Judgement> {
   const judgement = latest.then(() => askThread(request))
   latest = judgement.catch(() => {
     thread = undefined
@@ -22,7 +22,7 @@ export function judge(request: JudgeRequest): Promise<Judgement> {
   return judgement
 }
 
-async function askThread(request: JudgeRequest): Promise<Judgement> {
+async function askThread(request: CheckRequest): Promise<Judgement> {
   thread ??= new Worker(new URL('./checker-thread.js', import.meta.url))
   thread.ref()
   thread.postMessage(request)
