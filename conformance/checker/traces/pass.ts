@@ -217,7 +217,7 @@ export class Pass {
     stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally, this.#extent.omissions)
     const gap = gapBefore(stretch)
     if (gap) this.#extent.gap(gap)
-    if (gap) this.#checkers.forgetOthers(stretch, this.#stretches)
+    if (gap) this.#checkers.reportUnseenNodes(stretch, this.#stretches)
     if (isInWindow && !header.resumes) this.#extent.lives++
     this.#extent.begins(stretch)
     this.#causality.begins(stretch)
@@ -299,14 +299,15 @@ export class Pass {
     if (isVerified && sender?.phase === 'running' && sender.release === receiver.release) return
     if (!isVerified) this.#unverified(from, receiver, isInWindow)
     this.#checkers.of(receiver)?.trusted?.(receiver.time + receiver.offset)
-    this.#checkers.forgetOthers(receiver, this.#stretches)
+    this.#checkers.reportUnseenNodes(receiver, this.#stretches)
   }
 
   #unverified(from: NodeId, receiver: Stretch, isInWindow: boolean): void {
     const sender = this.#stretches.get(from)
     if (isInWindow) this.#extent.unverified++
     if (isInWindow && !sender?.life && !sender?.previous) this.#extent.untraced(from)
-    if (sender?.phase !== 'running') this.#checkers.unrecorded(receiver.release, from, sender !== undefined)
+    if (sender?.phase !== 'running')
+      this.#checkers.reportUnrecorded(receiver.release, from, sender ? 'certainly' : 'possibly')
     if (!sender) return
     this.#checkers.cutHistory(from)
     if (sender.phase === 'pending') sender.hasLostPast = true

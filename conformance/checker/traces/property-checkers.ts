@@ -6,83 +6,110 @@ import { OwnRun } from './own-run.ts'
 import type { PropertyChecker } from './property-checker.ts'
 import type { Stretch } from './stretch.ts'
 
-/** The property checkers of a pass: one for each release, to which the nodes of other releases are unrecorded. */
+/** Whether the steps of a node are certainly missing from what a checker sees, or only may be. */
+type Missing = 'certainly' | 'possibly'
+
+/** The checking of the nodes that run one release. */
+interface OfRelease {
+  /** Absent if no model of the release has properties for these stacks. */
+  readonly checker: PropertyChecker | undefined
+  /** The nodes that were reported to the checker as unrecorded, and have not begun a stretch since. It avoids repeated reports. */
+  readonly unrecorded: Map<NodeId, Missing>
+}
+
+/**
+ * The property checkers of one pass over the traces.
+ *
+ * A property reads the state of the machines, which differs between releases. So each release in the traces has its own checker, which
+ * sees the steps of its own nodes only. To that checker, a node of another release is like one without a trace: it is *unrecorded*, and
+ * the checker may not conclude anything from its silence. This class finds the checker of a stretch, and reports the unrecorded nodes to it.
+ *
+ * A user's own machines have no such checkers. Their steps are collected in `own`, and checked as a whole at the end.
+ */
 export class PropertyCheckers {
-  /** For a user's own machines, in place of the checkers. */
   own: OwnRun | undefined
-  readonly #checkers = new Map<Release, PropertyChecker | undefined>()
+  readonly #releases = new Map<Release, OfRelease>()
+  /** What is not checked, and why. */
   readonly #notes = new Set<string>()
   readonly #broken: readonly BrokenProperty[]
-  /** The nodes of which each checker has been told that they are unrecorded, and has had no step since; each with `isGap`. */
-  readonly #unrecorded = new Map<Release, Map<NodeId, boolean>>()
 
-  /** `broken` are the properties to skip. */
+  /** The `broken` properties raised a runtime error in an earlier pass, and are skipped. */
   constructor(broken: readonly BrokenProperty[]) {
     this.#broken = broken
   }
 
   of({ release }: Stretch): PropertyChecker | undefined {
-    return this.#checkers.get(release)
+    return this.#releases.get(release)?.checker
   }
 
-  /** Creates the checker for the release of a stretch. The set of stacks selects the properties. */
+  /** Creates the checker for the release of a stretch, unless it has one. The stacks select the properties. */
   prepare({ release, header }: Stretch, stacks: readonly Stack[]): void {
-    if (this.#checkers.has(release) || this.own) return
-    const own = release.historyCheckerOf?.(stacks, header.model)
-    if (own) {
-      this.own = new OwnRun(own)
+    if (this.#releases.has(release) || this.own) return
+    const historyChecker = release.historyCheckerOf?.(stacks, header.model)
+    if (historyChecker) {
+      this.own = new OwnRun(historyChecker)
       return
     }
     const checker = release.checkerOf(stacks, header.model, new Set(this.#broken.map(one => one.property)))
     if ('none' in checker) this.#notes.add(checker.none)
-    this.#checkers.set(release, 'none' in checker ? undefined : checker)
-    this.#unrecorded.set(release, new Map())
-    if (this.#checkers.size > 1) this.#notes.add('properties between nodes that ran different releases')
+    this.#releases.set(release, { checker: 'none' in checker ? undefined : checker, unrecorded: new Map() })
+    if (this.#releases.size > 1) this.#notes.add('properties between nodes that ran different releases')
   }
 
+  /** A node's steps are recorded from here on. Those before a gap or an upgrade are unknown to its checker. */
   begins(stretch: Stretch, afterGap: boolean): void {
-    const { header, node, snapshot, release } = stretch
+    const { header, node, snapshot, release, previous } = stretch
     const checker = this.of(stretch)
+    const hasChangedRelease = previous !== undefined && previous.release !== release
     if (afterGap) this.cutHistory(header.node)
-    if (afterGap || (stretch.previous?.release ?? release) !== release) checker?.unrecorded?.(header.node, true)
-    this.#unrecorded.get(release)?.delete(header.node)
+    if (afterGap || hasChangedRelease) checker?.unrecorded?.(header.node, true)
+    this.#releases.get(release)?.unrecorded.delete(header.node)
     checker?.runs?.(node, header.observed === true)
     if (snapshot) checker?.resumed?.(header.node, snapshot)
   }
 
-  /** Tells the checker of a release that this node may be taking steps that it does not see. */
-  unrecorded(release: Release, node: NodeId, isGap: boolean): void {
-    const told = this.#unrecorded.get(release)
-    if (!told || told.get(node) === true || told.get(node) === isGap) return
-    told.set(node, isGap)
-    this.#checkers.get(release)?.unrecorded?.(node, isGap)
+  /** Reports a node as unrecorded to the checker of a release, unless that knows as much already. */
+  reportUnrecorded(release: Release, node: NodeId, missing: Missing): void {
+    const own = this.#releases.get(release)
+    const reported = own?.unrecorded.get(node)
+    if (!own || reported === 'certainly' || reported === missing) return
+    own.unrecorded.set(node, missing)
+    own.checker?.unrecorded?.(node, missing === 'certainly')
   }
 
-  /** Something unrecorded has influenced this node. It may stem from any node whose trace has ended, or is of another release. */
-  forgetOthers({ release }: Stretch, stretches: ReadonlyMap<NodeId, Stretch>): void {
-    for (const [node, one] of stretches)
-      if (one.release !== release || (one.phase !== 'running' && (one.life || one.previous)))
-        this.unrecorded(release, node, one.release !== release || one.hasLostPast)
+  /**
+   * An unrecorded step has influenced the node of this stretch. That step may be one of any node that runs another release, or whose trace
+   * has ended, so all of these are reported. `latest` has the latest stretch of each node.
+   */
+  reportUnseenNodes({ release }: Stretch, latest: ReadonlyMap<NodeId, Stretch>): void {
+    for (const [node, other] of latest) {
+      const hasRun = other.life !== undefined || other.previous !== undefined
+      if (other.release !== release) this.reportUnrecorded(release, node, 'certainly')
+      else if (hasRun && other.phase !== 'running')
+        this.reportUnrecorded(release, node, other.hasLostPast ? 'certainly' : 'possibly')
+    }
   }
 
+  /** The history of a user's own machines ends for this node at its first gap. */
   cutHistory(node: NodeId): void {
-    this.own?.gapOf(node)
-    if (this.own) this.#notes.add(`properties that involve node ${node}, beyond the first gap`)
+    if (!this.own) return
+    this.own.gapOf(node)
+    this.#notes.add(`properties that involve node ${node}, beyond the first gap`)
   }
 
   properties(): string[] {
-    return [...new Set(this.#all().flatMap(one => one.properties()))]
+    return [...new Set(this.#checkers().flatMap(one => one.properties()))]
   }
 
   notes(): string[] {
-    return [...new Set([...this.#notes, ...this.#all().flatMap(one => one.notes())])]
+    return [...new Set([...this.#notes, ...this.#checkers().flatMap(one => one.notes())])]
   }
 
   broken(): BrokenProperty[] {
-    return [...this.#broken, ...this.#all().flatMap(one => one.broken?.() ?? [])]
+    return [...this.#broken, ...this.#checkers().flatMap(one => one.broken?.() ?? [])]
   }
 
-  #all(): PropertyChecker[] {
-    return [...this.#checkers.values()].filter(one => one !== undefined)
+  #checkers(): PropertyChecker[] {
+    return [...this.#releases.values()].flatMap(one => one.checker ?? [])
   }
 }

@@ -1,3 +1,11 @@
+/*
+ * Runs the rounds of the engine for fields (`engine`) in kernels. A round expands or checks a range of states, which the workers share.
+ *
+ * A kernel knows only the branches of the decision trees that were compiled into the *forest* so far, and the forest begins empty. A state
+ * that needs another branch is a *miss*. The kernel stops there, the engine's interpreter handles that state and so adds the branch to its
+ * trees, the branch is compiled, and the kernel continues with the next state. Misses thus become rare as the search proceeds.
+ */
+
 import { Heap } from '../packed/heap.ts'
 import type { Backend } from '../packed/kernels.ts'
 import { bitsFor } from '../packed/layout.ts'
@@ -15,9 +23,11 @@ import { TreeCompiler } from './tree-compiler.ts'
 
 export interface CachedProperty {
   readonly tree: DecisionTree<PropertyValue>
+  /** The value that needs no report: true for an invariant, and false for a condition that the search looks for. */
   readonly wanted: boolean
   /** The property tests for deadlock, and is true in every state with an enabled action. */
   readonly readsStuck: boolean
+  /** The search has its result, and no longer evaluates it. */
   closed: boolean
 }
 
@@ -30,6 +40,13 @@ export interface Interpreter {
   readonly check: (index: number) => void
 }
 
+/** The states of a round that are left to one worker, from `next` up to and excluding `end`. */
+interface Share {
+  next: number
+  readonly end: number
+}
+
+/** A node of the forest has at most this many direct children. Further values of its slot go through a hash map. */
 const maxFanOut = 128
 /** The number of states from which the guards are chosen. */
 const guardSamples = 16
@@ -48,7 +65,9 @@ export class CompiledRounds {
   readonly #team: Team
   readonly #heap: Heap
   readonly #shape: KernelShape
+  /** The buffer into which one state is unpacked. */
   readonly #vector: Int32Array
+  /** The current forest. `#compiler` begins a new one if there is none. */
   #compiled: TreeCompiler | undefined
   /** The number of states before the current round. */
   #expanded = 0
@@ -64,9 +83,9 @@ export class CompiledRounds {
     this.#heap = heap
     this.#shape = shape
     this.#vector = new Int32Array(tracer.columns.length + 1)
-    // The last slot marks the root, which is state 0 if there is one.
-    const marks = (states.read(0, this.#vector).at(-1) as number) + 1
-    const sizes = () => [...tracer.sizes(), marks]
+    // Besides the fields, a vector has a last slot that is 1 in the root of several initial states. If there is a root, it is state 0.
+    const rootSlotSize = (states.read(0, this.#vector).at(-1) as number) + 1
+    const sizes = () => [...tracer.sizes(), rootSlotSize]
     this.states = new HeapVectors({ heap, team, backend, shape, sizes, beforeLayout: () => this.forget() }, states)
   }
 
@@ -75,57 +94,35 @@ export class CompiledRounds {
     this.#expanded = from
     if (this.#isOutdated()) this.forget()
     const shares = this.#shares(from, to)
-    let interpreted = 0
-    const interpret = (worker: number, index: number): void => {
-      this.states.worker = worker
-      this.#interpreter.expand(index)
-      interpreted++
-    }
-    // While misses are frequent, the reported work is small, so that the team does not wake its threads.
-    for (let work = to - from; interpreted < maxMisses(to - from) && shares.some(one => one.next < one.end); ) {
-      const { maxSuccessors, target } = this.#compiler
-      for (const worker of shares.keys()) this.states.makeRoom(worker, maxSuccessors)
-      const reached = this.#team.run(
-        'expand',
-        shares.map(one => [one.next, one.end, target.guards.length]),
-        work,
-      )
-      work = 0
+    let misses = 0
+    // The team wakes its threads only for much work. The progress of the last run is the estimate, which is small while misses are frequent.
+    let expectedWork = to - from
+    while (misses < maxMisses(to - from) && shares.some(isUnfinished)) {
+      expectedWork = this.#expandUntilMiss(shares, expectedWork)
       for (const [worker, share] of shares.entries()) {
-        work += (reached[worker] as number) - share.next
-        share.next = reached[worker] as number
-        if (share.next === share.end) continue
-        interpret(worker, share.next)
+        if (!isUnfinished(share)) continue
+        this.#interpret(worker, share.next)
         this.#compileActions(share.next++)
+        misses++
       }
     }
-    for (const [worker, share] of shares.entries()) while (share.next < share.end) interpret(worker, share.next++)
-    for (const tree of this.#interpreter.actions) tree.hits += to - from - interpreted
+    // After too many misses, the rest of the round is interpreted without compiling.
+    for (const [worker, share] of shares.entries())
+      for (; isUnfinished(share); misses++) this.#interpret(worker, share.next++)
+    for (const tree of this.#interpreter.actions) tree.hits += to - from - misses
     return this.states.insert()
   }
 
-  /** Has the interpreter check, in order, those of the states `from` to `to` that the kernels cannot accept. */
+  /** Checks the properties in the states `from` to `to`. The interpreter gets, in order, those that the kernels cannot accept. */
   check(from: number, to: number): void {
     const { properties, check } = this.#interpreter
     if (properties.every(one => one.closed)) return
-    const [heap, compiler, region] = [this.#heap, this.#compiler, this.#shape.regions.undecided]
-    for (const [q, { closed }] of properties.entries()) if (closed) compiler.close(q)
-    if (to - from > heap.sizeOf(region)) heap.reserve(region, 2 * (to - from))
-    const shares = this.#shares(from, to)
-    const counts = this.#team.run(
-      'check',
-      shares.map(one => [one.next, one.end, one.next - from]),
-      to - from,
-    )
-    let interpreted = 0
-    for (const [worker, { next }] of shares.entries()) {
-      const list = (heap.words[region] as number) + next - from
-      for (const index of heap.words.slice(list, list + (counts[worker] as number))) {
-        check(index)
-        if (interpreted++ < maxMisses(to - from)) this.#compileProperties(index)
-      }
+    let misses = 0
+    for (const index of this.#undecidedStates(from, to)) {
+      check(index)
+      if (misses++ < maxMisses(to - from)) this.#compileProperties(index)
     }
-    for (const { tree, readsStuck } of properties) if (!readsStuck) tree.hits += to - from - interpreted
+    for (const { tree, readsStuck } of properties) if (!readsStuck) tree.hits += to - from - misses
   }
 
   /** Adds the kernels' counts to the effects, and discards the compiled trees. */
@@ -134,7 +131,45 @@ export class CompiledRounds {
     this.#compiled = undefined
   }
 
-  #shares(from: number, to: number): { next: number; readonly end: number }[] {
+  /** Advances each share up to its end, a miss or a full buffer. Returns the number of states that the kernels have expanded. */
+  #expandUntilMiss(shares: readonly Share[], expectedWork: number): number {
+    const { maxSuccessors, target } = this.#compiler
+    for (const worker of shares.keys()) this.states.makeRoom(worker, maxSuccessors)
+    const args = shares.map(({ next, end }) => [next, end, target.guards.length])
+    const stoppedAt = this.#team.run('expand', args, expectedWork)
+    let expanded = 0
+    for (const [worker, share] of shares.entries()) {
+      expanded += (stoppedAt[worker] as number) - share.next
+      share.next = stoppedAt[worker] as number
+    }
+    return expanded
+  }
+
+  /** Expands a state in the interpreter. Its successors go into the worker's buffer, so their order is that of a run without misses. */
+  #interpret(worker: number, index: number): void {
+    this.states.worker = worker
+    this.#interpreter.expand(index)
+  }
+
+  /** The states in which the forest does not show that every open property has its wanted value, in order. */
+  *#undecidedStates(from: number, to: number): Generator<number> {
+    const heap = this.#heap
+    const compiler = this.#compiler
+    const region = this.#shape.regions.undecided
+    for (const [q, { closed }] of this.#interpreter.properties.entries()) if (closed) compiler.close(q)
+    if (to - from > heap.sizeOf(region)) heap.reserve(region, 2 * (to - from))
+    // Each worker writes its list into the region, at the offset that its share has in the round.
+    const shares = this.#shares(from, to)
+    const args = shares.map(({ next, end }) => [next, end, next - from])
+    const lengths = this.#team.run('check', args, to - from)
+    for (const [worker, { next }] of shares.entries()) {
+      const list = (heap.words[region] as number) + next - from
+      yield* heap.words.slice(list, list + (lengths[worker] as number))
+    }
+  }
+
+  /** Divides a round evenly among the workers. */
+  #shares(from: number, to: number): Share[] {
     const at = (worker: number) => from + Math.ceil(((to - from) * worker) / this.#team.size)
     return range(this.#team.size).map(worker => ({ next: at(worker), end: at(worker + 1) }))
   }
@@ -146,6 +181,7 @@ export class CompiledRounds {
     return outgrown || size > forestWords + 2 * this.states.count
   }
 
+  /** The compiler of the current forest. A new forest takes its fan-outs and guards from the states that are known by then. */
   get #compiler(): TreeCompiler {
     if (this.#compiled) return this.#compiled
     const { tracer, actions } = this.#interpreter
@@ -164,6 +200,7 @@ export class CompiledRounds {
     return this.#compiled
   }
 
+  /** Compiles the branch that each action takes in a state, once the interpreter has expanded it. */
   #compileActions(index: number): void {
     // A kernel whose buffer is full may stop at a state that is not to be expanded.
     if (this.states.ended(index)) return
@@ -172,6 +209,7 @@ export class CompiledRounds {
     if (branches.every(one => one !== undefined)) this.#compiler.addActions(branches, vector)
   }
 
+  /** Compiles the branches on which a property has its wanted value. Any other value remains a miss, so that the interpreter reports it. */
   #compileProperties(index: number): void {
     const vector = this.states.read(index, this.#vector)
     for (const [q, { tree, wanted, readsStuck, closed }] of this.#interpreter.properties.entries()) {
@@ -180,6 +218,10 @@ export class CompiledRounds {
       if (branch?.result === wanted) this.#compiler.addProperty(q, branch.queries, vector)
     }
   }
+}
+
+function isUnfinished({ next, end }: Share): boolean {
+  return next < end
 }
 
 function regionsOf(heap: Heap, workers: number): FieldRegions {
