@@ -1,4 +1,3 @@
-import { sourceNameOf } from '../core/source-names.ts'
 import type { TModel, TWorld } from '../lang/typed.ts'
 import { machinesIn, runs, type Subject } from './subjects.ts'
 
@@ -59,7 +58,7 @@ export function boundsOf(model: TModel): string[] {
   const { faults: joint } = world.faults
   return [
     ...[...faultsOf(model)].filter(([name]) => name !== 'crashes' || !world.kills).map(one => limited(...one)),
-    ...world.operators.filter(one => one.most > 0).map(one => limited(`\`${sourceNameOf(one.signal)}\``, one.most)),
+    ...world.operators.filter(one => one.most > 0).map(one => limited(`\`${one.signal.name}\``, one.most)),
     ...(joint > 0 && Number.isFinite(joint) ? [`${joint} in all`] : []),
     ...bounds.filter(one => one.condition.kind !== 'literal').map(one => `within \`${one.name}\``),
   ]
