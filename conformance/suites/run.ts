@@ -33,6 +33,7 @@ import { pacemakerOutputs } from './pacemaker-outputs/suite.ts'
 import { drawnFaults } from './planted/drawn-suite.ts'
 import { planted } from './planted/suite.ts'
 import { policyRandom } from './policy/random-suite.ts'
+import { policyScenarios } from './policy/scenarios-suite.ts'
 import { policy } from './policy/suite.ts'
 import { policyTables } from './policy/tables-suite.ts'
 import { incidents } from './posted/incidents-suite.ts'
@@ -119,6 +120,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'verdicts-mutants': faultyRuns,
   'policy-random': policyRandom,
   'policy-tables': policyTables,
+  'policy-scenarios': policyScenarios,
   'cib-texts': cibTexts,
   'cib-round-trip': cibRoundTrip,
   'cib-schema': cibSchema,
@@ -176,7 +178,7 @@ const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
   ...['resources-on-satellites', 'views'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
-  ...['verdicts-mutants', 'planted-drawn'],
+  ...['verdicts-mutants', 'planted-drawn', 'policy-scenarios'],
 ]
 
 export interface Options {

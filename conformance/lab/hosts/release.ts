@@ -16,6 +16,10 @@ export function obstacleToRelease(release: Release): string | undefined {
 
 /** The command line that runs a program of the chosen release on files, outside any host. With 13, that needs root. */
 export function inRelease(...words: readonly string[]): readonly string[] {
+  return chosenRelease === 13 ? onDebian13(...words) : words
+}
+
+export function onDebian13(...words: readonly string[]): readonly string[] {
   const script = 'mount --bind -o ro "$0/usr" /usr; mount --bind -o ro "$0/etc" /etc; exec "$@"'
-  return chosenRelease === 13 ? ['unshare', '-mn', 'sh', '-ec', script, debian13Root, ...words] : words
+  return ['unshare', '-mn', 'sh', '-ec', script, debian13Root, ...words]
 }

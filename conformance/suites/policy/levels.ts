@@ -53,6 +53,6 @@ export function distinctLines(text: string): readonly string[] {
 }
 
 /** Returns the score lines without the name of the function that printed them. */
-function scoreValues(text: string): readonly string[] {
+export function scoreValues(text: string): readonly string[] {
   return distinctLines(text.replace(/^[a-z_0-9]+:/gm, ''))
 }
