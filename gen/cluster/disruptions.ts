@@ -45,14 +45,14 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
   type FencingWanted,
   FencingWantedShape,
-  type Shoot,
-  ShootShape,
-  type Shot,
-  ShotShape,
-  type Survey,
-  SurveyShape,
+  type QueryTopology,
+  QueryTopologyShape,
 } from '../cluster/fencer.ts'
 import { runs } from '../cluster/history-entries.ts'
 import {
@@ -63,18 +63,19 @@ import {
   FallbackBegunShape,
   type FencingOrdered,
   FencingOrderedShape,
-  type Place,
-  PlaceShape,
   type Planned,
   PlannedShape,
+  type SequenceNumber,
+  SequenceNumberShape,
 } from '../cluster/messages.ts'
-import { type Instance, InstanceShape, type Job, type Own, nodeHistoryOf, sorted } from '../cluster/outcomes.ts'
+import { type Instance, InstanceShape, type Job, type NodeHistory, nodeHistoryOf, sorted } from '../cluster/outcomes.ts'
 import { activeIn, isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { withoutFencing } from '../cluster/planner/dead-man.ts'
 import { type PoweredOff, PoweredOffShape } from '../cluster/properties.ts'
 import { runScheduler, stepsIn } from '../cluster/steps.ts'
 import { underDeadman } from '../cluster/ticket-loss.ts'
-import type { Cib, Failures, History, NodeEntry, Outcome } from '../policy/cib.ts'
+import { $hashes } from '../hashes.ts'
+import type { Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry } from '../policy/cib.ts'
 import {
   exitNotRunning,
   exitOk,
@@ -113,19 +114,17 @@ import { type Regular, RegularShape } from '../totem/types.ts'
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:32 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:37)
+ * configured parameters in the resource's meta-attribute `definition`.
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:40)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -134,13 +133,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:42) */
+/** A fault may have made these machines unreachable for other nodes. */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:44) */
+/** The faults have ended long enough ago for all nodes to be members again. */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:49) */
+/** An action that interrupts a service on a node. `Stops` includes a move. */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -148,10 +147,9 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:171)
  */
 export type Review = Rec & {
-  readonly place: Place
+  readonly place: SequenceNumber
   readonly needless: SortedSet<Disruption>
   readonly rightlyFenced: SortedSet<NodeId>
 }
@@ -211,7 +209,7 @@ export const ReviewShape: RecordShape = {
   name: 'Review',
   tag: false,
   fields: [
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', shape: SequenceNumberShape },
     { name: 'needless', shape: { kind: 'set', of: DisruptionShape } },
     { name: 'rightlyFenced', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
@@ -221,7 +219,7 @@ const Instance$ = maker<Instance>('name', 'number')
 const Stops$ = maker<Disruption>('kind', 'node', 'instance')
 const Demotes$ = maker<Disruption>('kind', 'node', 'instance')
 const FencesMember$ = maker<Disruption>('kind', 'node')
-const Outcome$ = maker<Outcome>(
+const OpHistoryEntry$ = maker<OpHistoryEntry>(
   'task',
   'interval',
   'status',
@@ -246,7 +244,6 @@ const History$ = maker<History>(
 )
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 
-/** spec/cluster/disruptions.mu:54 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
   return among<string>(job.task, taskStop, taskMigrateTo)
@@ -254,7 +251,6 @@ export function disruptionBy(node: NodeId, job: Job): Disruption | null {
     : job.task === taskDemote ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:62 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -295,15 +291,14 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:78 */
-export function hasSucceeded(o: Outcome): boolean {
+export function hasSucceeded(o: OpHistoryEntry): boolean {
   return o.status === statusDone &&
     (o.code === o.expected ||
       o.task === taskMonitor && o.interval === 0 && among<number>(o.code, exitOk, exitNotRunning, exitPromoted))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:86) */
-export function recordedRole(entries: List<Outcome>): TrueRole | null {
+/** The role that a history shows, or `None` if it ends with a failure. */
+export function recordedRole(entries: List<OpHistoryEntry>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
   return !hasSucceeded(o)
@@ -313,9 +308,9 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
         : o.code === exitPromoted || o.task === taskPromote ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:96) */
-export function entryFor(role: TrueRole): Outcome {
-  return Outcome$({
+/** The operation that would have led to a role. */
+export function entryFor(role: TrueRole): OpHistoryEntry {
+  return OpHistoryEntry$({
     task: role === 'Primary' ? taskPromote : role === 'Running' ? taskStart : taskStop,
     interval: 0,
     status: statusDone,
@@ -330,16 +325,13 @@ export function entryFor(role: TrueRole): Outcome {
   })
 }
 
-/**
- * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:112)
- */
+/** Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB. */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
-  const failures = new List<Outcome>(history2.outcomes.items.filter(o => o.latest))
+  const failures = new List<OpHistoryEntry>(history2.outcomes.items.filter(o => o.latest))
   if (recordedRole(history2.outcomes) !== truth.role || size(failures) !== 0 && !truth.hasFailed) {
     history2 = alter(history2, {
-      outcomes: append(truth.hasFailed ? failures : List.of<Outcome>(), entryFor(truth.role)),
+      outcomes: append(truth.hasFailed ? failures : List.of<OpHistoryEntry>(), entryFor(truth.role)),
     })
   }
   if (truth.definition === configured && truth.role !== 'Inactive') {
@@ -348,10 +340,7 @@ export function correct(history: History, truth: Condition, configured: string):
   return history2
 }
 
-/**
- * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:121)
- */
+/** The instances with an operation in flight, whose true state the cluster cannot know yet. */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
     nodeHistoryOf(node).histories.items.filter(h => h.outcomes.items.some(o => o.status === statusPending)).map(
@@ -360,10 +349,10 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:129) */
+/** Corrects the histories and fail counts of an online node. */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
-  let own: Own = nodeHistoryOf(node2)
+  let own: NodeHistory = nodeHistoryOf(node2)
   for (const r of cib.resources.items) {
     for (const [instance, known] of pairs(conditions)) {
       matched: {
@@ -383,7 +372,7 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
               class: r.class,
               provider: r.provider,
               type: r.type,
-              outcomes: List.of<Outcome>(),
+              outcomes: List.of<OpHistoryEntry>(),
               changedSinceStart: null,
               cleanedUp: false,
             })
@@ -403,7 +392,7 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
               }
             }
             own = alter(own, {
-              failures: new List<Failures>(
+              failures: new List<FailCountEntry>(
                 own.failures.items.filter(f => known.hasFailed || f.name !== r.name || f.number !== instance.number),
               ),
             })
@@ -422,17 +411,15 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:168)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:173 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
-  place: Place,
+  place: SequenceNumber,
   truth: SortedMap<NodeId, SortedMap<Instance, Condition | null>>,
 ): Review {
   const planned = disruptionsIn(transition, cluster)
@@ -545,13 +532,12 @@ function react(name: string): Reaction<NoNeedlessDisruptionWork> {
     .with('ContactRestored', () => (x, { at }) => onContactRestored(x, at))
     .with('FencingOrdered', () => (x, { body, at }) => onFencingOrdered(x, body as FencingOrdered, at))
     .with('FencingWanted', () => (x, { body, at }) => onFencingWanted(x, body as FencingWanted, at))
-    .with('Survey', () => (x, { body, at }) => onSurvey(x, body as Survey, at))
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
-    .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
+    .with('Survey', () => (x, { body, at }) => onQueryTopology(x, body as QueryTopology, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
+    .with('Shot', () => (x, { body, at }) => onFenceAgentResult(x, body as FenceAgentResult, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:213 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -571,13 +557,11 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:216 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:217 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node: NodeId): void {
   const { state } = x
   const joined = without(members, get(state.peers, node) ?? emptySet<NodeId>())
@@ -599,7 +583,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
   state.reviews = x.wrote(9, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:228) */
+/** The daemon may have been the only one to know of a fencing. */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(10, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -612,7 +596,6 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:238)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -648,14 +631,13 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
   suspect(x, without(valueAt(state.reviews, node, '248:13').rightlyFenced, state.rebooted))
 }
 
-/** Without a schedule, there is nothing to compare the steps with. (spec/cluster/disruptions.mu:251) */
+/** Without a schedule, there is nothing to compare the steps with. */
 function onFallbackBegun(x: NoNeedlessDisruptionWork, { fenced }: FallbackBegun, node: NodeId): void {
   const { state } = x
   state.reviews = x.wrote(15, dropKeys(state.reviews, setOf<NodeId>([node])))
   suspect(x, fenced)
 }
 
-/** spec/cluster/disruptions.mu:255 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(16, disruptionBy(node, job) !== null)) return x.refuse(16) // the action interrupts nothing
@@ -673,7 +655,6 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:268 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -689,19 +670,16 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:272 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(21, emptySet<NodeId>())
   state.rebooted = x.wrote(22, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:276 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** spec/cluster/disruptions.mu:277 */
 function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }: FencingWanted, node: NodeId): void {
   const { state } = x
   state.unfencing = x.wrote(
@@ -712,8 +690,8 @@ function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }:
   )
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:281) */
-function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
+/** An attempt begins with this query. */
+function onQueryTopology(x: NoNeedlessDisruptionWork, { node: target }: QueryTopology, node: NodeId): void {
   const { state } = x
   if (!x.asked(24, !has(state.unfencing, target))) return x.refuse(24) // unfencing disturbs nothing
   const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '283:49').rightlyFenced, target)
@@ -721,8 +699,7 @@ function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: N
   x.assert(26, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:287 */
-function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
+function onCallFenceAgent(x: NoNeedlessDisruptionWork, { node: target, action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(27, action === 'reboot')) {
     state.calls = x.wrote(
@@ -736,8 +713,11 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:290 */
-function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
+function onFenceAgentResult(
+  x: NoNeedlessDisruptionWork,
+  { node: target, done: done2 }: FenceAgentResult,
+  node: NodeId,
+): void {
   const { state } = x
   if (!x.asked(29, get(state.calls, node) !== null)) return x.refuse(29) // the call was no reboot
   const targets = get(state.calls, node)
@@ -759,7 +739,6 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:264 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -842,12 +821,11 @@ const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:196 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'aa4f30137bc1f1557ac1da7600a7eafce0453e9c8637ff511547e9b2ceff4414',
+  hash: $hashes['cluster/disruptions.NoNeedlessDisruption'],
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -864,9 +842,9 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
     ContactRestoredShape,
     FencingOrderedShape,
     FencingWantedShape,
-    SurveyShape,
-    ShootShape,
-    ShotShape,
+    QueryTopologyShape,
+    CallFenceAgentShape,
+    FenceAgentResultShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
   sends: [],

@@ -40,16 +40,16 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Released, ReleasedShape } from '../cluster/controller.ts'
+import { type ReadyToExit, ReadyToExitShape } from '../cluster/controller.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type CancelRecurring,
   CancelRecurringShape,
   type CompareParameters,
   CompareParametersShape,
   type Drain,
   DrainShape,
-  type Ended,
-  EndedShape,
   type Execute,
   ExecuteShape,
   type FallbackBegun,
@@ -60,13 +60,13 @@ import {
   ParametersComparedShape,
   type Planned,
   PlannedShape,
-  type Run,
-  RunShape,
-  type Settles,
-  SettlesShape,
+  type RunAgent,
+  RunAgentShape,
+  type SettlingRequested,
+  SettlingRequestedShape,
 } from '../cluster/messages.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Instance,
   InstanceShape,
   type Job,
@@ -76,7 +76,8 @@ import {
   failed,
   sameResource,
 } from '../cluster/outcomes.ts'
-import { type Notice, NoticeShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
+import { type RecoveryHint, RecoveryHintShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
+import { $hashes } from '../hashes.ts'
 import { statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } from '../policy/ocf.ts'
 
 /**
@@ -93,26 +94,24 @@ import { statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } 
 const file = 'spec/cluster/executor.mu'
 const { delay, int, valueAt } = partialOps(file)
 
-/**
- * Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
- * (spec/cluster/executor.mu:18)
- */
-export type Noticed = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: Notice }
+/** Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from. */
+export type HintSupplied = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: RecoveryHint }
 
-/**
- * For the same reason, a satellite's parent learns which restarts are promised, and orders the settling stops.
- * (spec/cluster/executor.mu:20)
- */
+/** For the same reason, a satellite's parent learns which restarts are promised, and orders the settling stops. */
 export type PromisesChanged = Rec & { readonly kind: 'PromisesChanged'; readonly stops: SortedSet<Job> }
 
-/** spec/cluster/executor.mu:21 */
-export type SettlingOrdered = Rec & { readonly kind: 'SettlingOrdered'; readonly job: Job; readonly notice: Notice }
+export type SettlingOrdered = Rec & {
+  readonly kind: 'SettlingOrdered'
+  readonly job: Job
+  readonly notice: RecoveryHint
+}
 
-export const NoticedShape: RecordShape = {
+export const HintSuppliedShape: RecordShape = {
   kind: 'record',
   name: 'Noticed',
+  source: 'HintSupplied',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: NoticeShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: RecoveryHintShape }],
 }
 
 export const PromisesChangedShape: RecordShape = {
@@ -126,29 +125,26 @@ export const SettlingOrderedShape: RecordShape = {
   kind: 'record',
   name: 'SettlingOrdered',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: NoticeShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: RecoveryHintShape }],
 }
 
 const Instance$ = maker<Instance>('name', 'number')
-const again$ = maker<Again>('kind', 'job')
+const nextRun$ = maker<NextRun>('kind', 'job')
 const CompareParameters$ = maker<CompareParameters>('kind', 'job')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
-const Run$ = maker<Run>('kind', 'job', 'notice')
-const Released$ = maker<Released>('kind')
+const RunAgent$ = maker<RunAgent>('kind', 'job', 'notice')
+const ReadyToExit$ = maker<ReadyToExit>('kind')
 const PromisesChanged$ = maker<PromisesChanged>('kind', 'stops')
 
-/** spec/cluster/executor.mu:23 */
 export function instanceOfJob(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/** spec/cluster/executor.mu:27 */
 export function jobsOfInstance(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
   return get(jobs, instanceOfJob(job)) ?? List.of<Job>()
 }
 
-/** spec/cluster/executor.mu:28 */
 export function withJobs(
   jobs: SortedMap<Instance, List<Job>>,
   job: Job,
@@ -159,17 +155,14 @@ export function withJobs(
     : merge(jobs, mapOf<Instance, List<Job>>([[instanceOfJob(job), now]]))
 }
 
-/** spec/cluster/executor.mu:30 */
 export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
   return jobsOfInstance(jobs, job).items.some(j => same(j, job))
 }
 
-/** spec/cluster/executor.mu:31 */
 export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, append(jobsOfInstance(jobs, job), job))
 }
 
-/** spec/cluster/executor.mu:32 */
 export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, new List<Job>(jobsOfInstance(jobs, job).items.filter(j => !same(j, job))))
 }
@@ -184,7 +177,7 @@ export interface ExecutorState {
   /** The active recurring operations, whether running or between runs. */
   readonly recurring: SortedMap<Instance, List<Job>>
   /** The recovery hint for each stop on this node, until the stop ends. */
-  readonly notices: SortedMap<Job, Notice>
+  readonly notices: SortedMap<Job, RecoveryHint>
   /** Stops that announced a local restart to an agent that asked for a settling stop if the restart is abandoned. */
   readonly promised: SortedSet<Job>
   /** The daemon exits once its non-recurring operations have ended. */
@@ -197,8 +190,8 @@ type ExecutorReading = Reading<ExecutorConfig, ExecutorState>
 type ExecutorWork = Work<ExecutorConfig, ExecutorState>
 
 /** The interval of a recurring operation. */
-type Again = Rec & { readonly kind: 'again'; readonly job: Job }
-const again = (job: Job): Again => again$({ kind: 'again', job })
+type NextRun = Rec & { readonly kind: 'again'; readonly job: Job }
+const nextRun = (job: Job): NextRun => nextRun$({ kind: 'again', job })
 
 /** The state before `start`. */
 function fresh(): ExecutorState {
@@ -206,7 +199,7 @@ function fresh(): ExecutorState {
     running: emptyMap<Instance, List<Job>>(),
     queue: emptyMap<Instance, List<Job>>(),
     recurring: emptyMap<Instance, List<Job>>(),
-    notices: emptyMap<Job, Notice>(),
+    notices: emptyMap<Job, RecoveryHint>(),
     promised: emptySet<Job>(),
     draining: false,
     armed: emptySet(),
@@ -232,19 +225,18 @@ function react(name: string): Reaction<ExecutorWork> {
     .with('start', () => () => {})
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
     .with('FallbackBegun', () => x => onFallbackBegun(x))
-    .with('Noticed', () => (x, { body }) => onNoticed(x, body as Noticed))
+    .with('Noticed', () => (x, { body }) => onHintSupplied(x, body as HintSupplied))
     .with('Execute', () => (x, { body }) => onExecute(x, body as Execute))
     .with('ParametersCompared', () => (x, { body }) => onParametersCompared(x, body as ParametersCompared))
     .with('CancelRecurring', () => (x, { body }) => onCancelRecurring(x, body as CancelRecurring))
-    .with('again', () => (x, { body }) => onAgain(x, body as Again))
-    .with('Ended', () => (x, { body }) => onEnded(x, body as Ended))
+    .with('again', () => (x, { body }) => onNextRun(x, body as NextRun))
+    .with('Ended', () => (x, { body }) => onAgentExited(x, body as AgentExited))
     .with('Drain', () => x => onDrain(x))
-    .with('Settles', () => (x, { body }) => onSettles(x, body as Settles))
+    .with('Settles', () => (x, { body }) => onSettlingRequested(x, body as SettlingRequested))
     .with('SettlingOrdered', () => (x, { body }) => onSettlingOrdered(x, body as SettlingOrdered))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/executor.mu:52 */
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
@@ -259,22 +251,18 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   }
 }
 
-/** No stop may announce the restart that an earlier plan had. (spec/cluster/executor.mu:58) */
+/** No stop may announce the restart that an earlier plan had. */
 function onFallbackBegun(x: ExecutorWork): void {
   const { state } = x
-  state.notices = x.wrote(16, emptyMap<Job, Notice>())
+  state.notices = x.wrote(16, emptyMap<Job, RecoveryHint>())
 }
 
-/** spec/cluster/executor.mu:60 */
-function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
+function onHintSupplied(x: ExecutorWork, { job, notice }: HintSupplied): void {
   const { state } = x
   state.notices = x.wrote(17, put(state.notices, job, notice))
 }
 
-/**
- * A comparison of parameters calls no agent, so it does not wait for other operations.
- * (spec/cluster/executor.mu:63)
- */
+/** A comparison of parameters calls no agent, so it does not wait for other operations. */
 function onExecute(x: ExecutorWork, { job }: Execute): void {
   const { state } = x
   if (x.asked(18, job.task === taskCompare)) {
@@ -292,28 +280,24 @@ function onExecute(x: ExecutorWork, { job }: Execute): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:75 */
 function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompared): void {
   x.emit(Finished$({
     kind: 'Finished',
     job,
-    ending: Ending$({ status: statusDone, code: size(before(comparisons, change)), at: 0, reason: '' }),
+    ending: AgentResult$({ status: statusDone, code: size(before(comparisons, change)), at: 0, reason: '' }),
   }))
 }
 
-/** spec/cluster/executor.mu:78 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
   cancelRecurring(x, new List<Job>(jobsOfInstance(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:81 */
-function onAgain(x: ExecutorWork, { job }: Again): void {
+function onNextRun(x: ExecutorWork, { job }: NextRun): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:103 */
-function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
+function onAgentExited(x: ExecutorWork, { job, ending }: AgentExited): void {
   const { state } = x
   if (!x.asked(22, has_(state.running, job))) return x.refuse(22) // the operation is not running
   state.running = x.wrote(23, minus(state.running, job))
@@ -335,21 +319,18 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:124 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(26, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:139 */
-function onSettles(x: ExecutorWork, { job }: Settles): void {
+function onSettlingRequested(x: ExecutorWork, { job }: SettlingRequested): void {
   const { state } = x
   if (!x.asked(27, announcesRestart(x, job))) return x.refuse(27) // the stop announced no local restart
   promise(x, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** spec/cluster/executor.mu:147 */
 function onSettlingOrdered(x: ExecutorWork, { job, notice }: SettlingOrdered): void {
   const { state } = x
   // the resource has been started or settled meanwhile
@@ -357,32 +338,28 @@ function onSettlingOrdered(x: ExecutorWork, { job, notice }: SettlingOrdered): v
   settle(x, job, notice)
 }
 
-/** Cancels recurring operations. (spec/cluster/executor.mu:84) */
+/** Cancels recurring operations. */
 function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
   for (const job of jobs.items) {
-    x.cancel(again(job))
+    x.cancel(nextRun(job))
     state.recurring = x.wrote(0, minus(state.recurring, job))
     state.queue = x.wrote(1, minus(state.queue, job))
   }
 }
 
-/** spec/cluster/executor.mu:92 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
   if (x.asked(2, jobsOfInstance(state.running, job).items.some(j => !yieldsTo(j, job)))) {
     state.queue = x.wrote(3, plus(state.queue, job))
   } else {
     state.running = x.wrote(4, plus(state.running, job))
-    x.emit(Run$({ kind: 'Run', job, notice: get(state.notices, job) }))
+    x.emit(RunAgent$({ kind: 'Run', job, notice: get(state.notices, job) }))
   }
 }
 
-/**
- * Passes a result to the controller, and schedules the next run of a recurring operation.
- * (spec/cluster/executor.mu:116)
- */
-function report(x: ExecutorWork, job: Job, ending: Ending): void {
+/** Passes a result to the controller, and schedules the next run of a recurring operation. */
+function report(x: ExecutorWork, job: Job, ending: AgentResult): void {
   const { state } = x
   if (!x.asked(5, job.task !== taskSettle)) return // the result of a settling stop is not recorded
   // it was cancelled meanwhile, and has found no failure
@@ -391,21 +368,19 @@ function report(x: ExecutorWork, job: Job, ending: Ending): void {
     job.interval === 0 || has_(state.recurring, job) || ending.status === statusDone && failed(job, ending),
   )) return
   if (x.asked(7, has_(state.recurring, job))) {
-    x.arm(again(job), delay(int(job.interval * 1, '120:51'), '120:30'))
+    x.arm(nextRun(job), delay(int(job.interval * 1, '120:51'), '120:30'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:128 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
   if (!x.asked(8, state.draining && !state.running.values.some(all => all.items.some(j => j.interval === 0)))) return
   state.draining = x.wrote(9, false)
-  x.emit(Released$({ kind: 'Released' }))
+  x.emit(ReadyToExit$({ kind: 'Released' }))
 }
 
-/** spec/cluster/executor.mu:143 */
 function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
   const { state } = x
   if (x.asked(10, !same(stops, state.promised))) {
@@ -416,9 +391,8 @@ function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
 
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:153)
  */
-function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
+function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: AgentResult): void {
   const { state } = x
   if (x.asked(
     12,
@@ -429,11 +403,8 @@ function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): voi
   state.notices = x.wrote(13, dropKeys(state.notices, setOf<Job>([job])))
 }
 
-/**
- * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:161)
- */
-function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
+/** Runs a settling stop, which informs the agent that the announced restart will not happen. */
+function settle(x: ExecutorWork, stop: Job, notice: RecoveryHint): void {
   const { state } = x
   const job = alter(stop, { task: taskSettle })
   promise(x, without(state.promised, setOf<Job>([stop])))
@@ -443,13 +414,12 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
 
 /**
  * Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
- * (spec/cluster/executor.mu:101)
  */
 function yieldsTo(current: Job, next: Job): boolean {
   return current.interval > 0 && among<string>(next.task, taskStop, taskDemote)
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:137) */
+/** Whether the hint for this stop announces a restart on this node. */
 function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
   return has(keysOf(state.notices), job) && valueAt(state.notices, job, '137:66').planned === 'Local'
 }
@@ -501,7 +471,7 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
       shape: { kind: 'map', key: InstanceShape, of: { kind: 'list', of: JobShape } },
       durable: false,
     },
-    { name: 'notices', shape: { kind: 'map', key: JobShape, of: NoticeShape }, durable: false },
+    { name: 'notices', shape: { kind: 'map', key: JobShape, of: RecoveryHintShape }, durable: false },
     { name: 'promised', shape: { kind: 'set', of: JobShape }, durable: false },
     { name: 'draining', shape: { kind: 'bool' }, durable: false },
   ],
@@ -510,44 +480,43 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
   draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
 }
 
-/** spec/cluster/executor.mu:34 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
   hears: Planned
     | FallbackBegun
-    | Noticed
+    | HintSupplied
     | Execute
     | ParametersCompared
     | CancelRecurring
-    | Ended
+    | AgentExited
     | Drain
-    | Settles
+    | SettlingRequested
     | SettlingOrdered,
-  emits: Run | Finished | Released | PromisesChanged | CompareParameters,
+  emits: RunAgent | Finished | ReadyToExit | PromisesChanged | CompareParameters,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '9e2685ac3aa422befc60514428639d2d2f0c9cfcb7a66d1a64542c394bf0868f',
+  hash: $hashes['cluster/executor.Executor'],
   config: settings.fields,
   phases: [],
   state: rules.state,
-  timers: [{ kind: 'record', name: 'again', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
+  timers: [{ kind: 'record', name: 'again', source: 'nextRun', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
   hears: [
     PlannedShape,
     FallbackBegunShape,
-    NoticedShape,
+    HintSuppliedShape,
     ExecuteShape,
     ParametersComparedShape,
     CancelRecurringShape,
-    EndedShape,
+    AgentExitedShape,
     DrainShape,
-    SettlesShape,
+    SettlingRequestedShape,
     SettlingOrderedShape,
   ],
   sends: [],
-  emits: [RunShape, FinishedShape, ReleasedShape, PromisesChangedShape, CompareParametersShape],
+  emits: [RunAgentShape, FinishedShape, ReadyToExitShape, PromisesChangedShape, CompareParametersShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),
@@ -555,3 +524,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Noticed = HintSupplied
+export const NoticedShape = HintSuppliedShape

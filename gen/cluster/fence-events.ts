@@ -7,13 +7,11 @@ import { List, type Rec, type SortedSet } from '../../src/core/value.ts'
 
 /** The entries of the fencing history, and the rule for retaining them. */
 
-/** spec/cluster/fence-events.mu:3 */
-export type Means = 'ByDevice' | 'ByWatchdog' | 'ByOperator'
+export type FenceMethod = 'ByDevice' | 'ByWatchdog' | 'ByOperator'
 
 /**
  * `number` is higher than that of every event known to the `executor`, so a wrong clock cannot reorder the history. `origin` is the
  * node on which an operator requested the fencing, if any. `at` is the executor's time, in milliseconds since 1970.
- * (spec/cluster/fence-events.mu:7)
  */
 export type FenceEvent = Rec & {
   readonly number: number
@@ -21,14 +19,15 @@ export type FenceEvent = Rec & {
   readonly action: string
   readonly executor: NodeId
   readonly origin: NodeId | null
-  readonly means: Means
+  readonly means: FenceMethod
   readonly done: boolean
   readonly at: number
 }
 
-export const MeansShape: EnumShape = {
+export const FenceMethodShape: EnumShape = {
   kind: 'enum',
   name: 'Means',
+  source: 'FenceMethod',
   cases: [{ name: 'ByDevice', fields: [] }, { name: 'ByWatchdog', fields: [] }, { name: 'ByOperator', fields: [] }],
 }
 
@@ -42,25 +41,24 @@ export const FenceEventShape: RecordShape = {
     { name: 'action', shape: { kind: 'text' } },
     { name: 'executor', shape: { kind: 'node' } },
     { name: 'origin', shape: { kind: 'option', of: { kind: 'node' } } },
-    { name: 'means', shape: MeansShape },
+    { name: 'means', shape: FenceMethodShape },
     { name: 'done', shape: { kind: 'bool' } },
     { name: 'at', shape: { kind: 'int' } },
   ],
 }
 
-/** Whether the result of `action` answers a request for `requested`. (spec/cluster/fence-events.mu:19) */
+/** Whether the result of `action` answers a request for `requested`. */
 export function alsoAnswers(action: string, requested: string): boolean {
   return action === requested || action === 'off' && requested === 'reboot'
 }
 
-/** spec/cluster/fence-events.mu:21 */
 export function inOrder(events: SortedSet<FenceEvent>): List<FenceEvent> {
   return new List<FenceEvent>(sortBy(events.items, e => [e.number, e.at]))
 }
 
 /**
  * The latest `most` successes and the latest `most` failures. Repeated failures of the same action on the same target take one entry.
- * The result does not depend on the order in which histories are merged. (spec/cluster/fence-events.mu:25)
+ * The result does not depend on the order in which histories are merged.
  */
 export function retained(events: SortedSet<FenceEvent>, most: number): SortedSet<FenceEvent> {
   const latest = reverse(inOrder(events))
@@ -72,3 +70,7 @@ export function retained(events: SortedSet<FenceEvent>, most: number): SortedSet
   }
   return toSet(concat(take(new List<FenceEvent>(latest.items.filter(e2 => e2.done)), most), take(failures, most)))
 }
+
+// The serialised names, for programs that import them.
+export type Means = FenceMethod
+export const MeansShape = FenceMethodShape

@@ -34,25 +34,32 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type FenceEvent, FenceEventShape, type Means, retained } from '../cluster/fence-events.ts'
+import { type FenceEvent, FenceEventShape, type FenceMethod, retained } from '../cluster/fence-events.ts'
 import {
   type FencingFailed,
   FencingFailedShape,
   type UnfencingOverruled,
   UnfencingOverruledShape,
 } from '../cluster/fence-scheduler.ts'
-import { type FencingOver, FencingOverShape, type Survey, SurveyShape, selfReset } from '../cluster/fencer.ts'
+import {
+  type FencingOver,
+  FencingOverShape,
+  type QueryTopology,
+  QueryTopologyShape,
+  selfReset,
+} from '../cluster/fencer.ts'
 import {
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
+  type ApplyRequest,
+  ApplyRequestShape,
+  type ControllerMessage,
   type FencingOrdered,
   FencingOrderedShape,
-  type Obey,
-  ObeyShape,
 } from '../cluster/messages.ts'
+import { $hashes } from '../hashes.ts'
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
 
 /**
@@ -67,24 +74,19 @@ import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../tot
 const file = 'spec/cluster/fence-history.mu'
 const { int, itemAt, max } = partialOps(file)
 
-/** Asks the runtime to set an event's time. `EventDated` is the answer. (spec/cluster/fence-history.mu:15) */
+/** Asks the runtime to set an event's time. `EventDated` is the answer. */
 export type DateEvent = Rec & { readonly kind: 'DateEvent'; readonly event: FenceEvent }
 
-/** spec/cluster/fence-history.mu:16 */
 export type EventDated = Rec & { readonly kind: 'EventDated'; readonly event: FenceEvent }
 
 /**
  * `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
  * ring includes the target before the result is known. The request is not repeated there, because that could fence the target twice.
  * An unfencing is interrupted by any new ring, and by a fencing of its target.
- * (spec/cluster/fence-history.mu:21)
  */
 export type FenceOutcome = 'AsOrdered' | 'Rebooted' | 'AllFailed' | 'Interrupted'
 
-/**
- * To the runtime: the outcome of a request that an operator made on this node.
- * (spec/cluster/fence-history.mu:23)
- */
+/** To the runtime: the outcome of a request that an operator made on this node. */
 export type FenceAnswer = Rec & { readonly kind: 'FenceAnswer'; readonly node: NodeId; readonly outcome: FenceOutcome }
 
 export const DateEventShape: RecordShape = {
@@ -119,9 +121,9 @@ export const FenceAnswerShape: RecordShape = {
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'outcome', shape: FenceOutcomeShape }],
 }
 
-const KnowsFencings$ = maker<CibWord>('kind', 'events')
+const FenceHistorySync$ = maker<ControllerMessage>('kind', 'events')
 const Announce$ = maker<Announce>('kind', 'word')
-const FencingEnded$ = maker<CibWord>('kind', 'event')
+const FencingEnded$ = maker<ControllerMessage>('kind', 'event')
 const FenceEvent$ = maker<FenceEvent>('number', 'target', 'action', 'executor', 'origin', 'means', 'done', 'at')
 const DateEvent$ = maker<DateEvent>('kind', 'event')
 const FenceAnswer$ = maker<FenceAnswer>('kind', 'node', 'outcome')
@@ -181,10 +183,10 @@ function react(name: string): Reaction<FenceHistoryWork> {
     .with('UnfencingOverruled', () => (x, { body }) => onUnfencingOverruled(x, body as UnfencingOverruled))
     .with('SyncDone', () => x => onSyncDone(x))
     .with('FencingOrdered', () => (x, { body }) => onFencingOrdered(x, body as FencingOrdered))
-    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
+    .with('Survey', () => (x, { body }) => onQueryTopology(x, body as QueryTopology))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('FencingFailed', () => (x, { body }) => onFencingFailed(x, body as FencingFailed))
-    .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
+    .with('Obey', () => (x, { body }) => onApplyRequest(x, body as ApplyRequest))
     .with('EventDated', () => (x, { body }) => onEventDated(x, body as EventDated))
     .with('Announced', () => onlyFor(
       'word',
@@ -195,7 +197,6 @@ function react(name: string): Reaction<FenceHistoryWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-history.mu:43 */
 function onRegular(x: FenceHistoryWork, { members }: Regular): void {
   const { state } = x
   state.origins = x.wrote(4, dropKeys(state.origins, members))
@@ -207,7 +208,6 @@ function onRegular(x: FenceHistoryWork, { members }: Regular): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:50 */
 function onUnfencingOverruled(x: FenceHistoryWork, { node }: UnfencingOverruled): void {
   const { state } = x
   state.unfencingOrigins = x.wrote(7, dropKeys(state.unfencingOrigins, setOf<NodeId>([node])))
@@ -216,15 +216,13 @@ function onUnfencingOverruled(x: FenceHistoryWork, { node }: UnfencingOverruled)
   }
 }
 
-/** spec/cluster/fence-history.mu:54 */
 function onSyncDone(x: FenceHistoryWork): void {
   const { state } = x
   if (x.asked(9, size(state.events) !== 0)) {
-    x.emit(Announce$({ kind: 'Announce', word: KnowsFencings$({ kind: 'KnowsFencings', events: state.events }) }))
+    x.emit(Announce$({ kind: 'Announce', word: FenceHistorySync$({ kind: 'KnowsFencings', events: state.events }) }))
   }
 }
 
-/** spec/cluster/fence-history.mu:58 */
 function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: FencingOrdered): void {
   const { self, state } = x
   if (x.asked(10, request.action === 'on')) {
@@ -237,8 +235,7 @@ function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: Fencin
   }
 }
 
-/** spec/cluster/fence-history.mu:62 */
-function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
+function onQueryTopology(x: FenceHistoryWork, { node }: QueryTopology): void {
   const { state } = x
   state.attempted = x.wrote(
     15,
@@ -246,7 +243,6 @@ function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
   )
 }
 
-/** spec/cluster/fence-history.mu:64 */
 function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeeded }: FencingOver): void {
   const { state } = x
   if (!x.asked(16, done2)) return x.refuse(16) // the next member tries
@@ -257,7 +253,6 @@ function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeed
   }
 }
 
-/** spec/cluster/fence-history.mu:72 */
 function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: FencingFailed): void {
   const { self, state } = x
   if (x.asked(18, itemAt(fencers, 0, '73:8') === self)) {
@@ -266,8 +261,7 @@ function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: Fencing
   state.origins = x.wrote(19, dropKeys(state.origins, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fence-history.mu:78 */
-function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
+function onApplyRequest(x: FenceHistoryWork, { order, from: from2 }: ApplyRequest): void {
   const { self } = x
   // the request is not a fencing confirmation made on this node
   if (!x.asked(20, order.kind === 'ConfirmFenced')) return x.refuse(20)
@@ -279,16 +273,12 @@ function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
   } else {}
 }
 
-/**
- * The event is added locally at once, because the multicast may be lost in a membership change.
- * (spec/cluster/fence-history.mu:100)
- */
+/** The event is added locally at once, because the multicast may be lost in a membership change. */
 function onEventDated(x: FenceHistoryWork, { event }: EventDated): void {
   mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
   x.emit(Announce$({ kind: 'Announce', word: FencingEnded$({ kind: 'FencingEnded', event }) }))
 }
 
-/** spec/cluster/fence-history.mu:105 */
 function onAnnounced(x: FenceHistoryWork, { word: msg }: Announced): void {
   const { state } = x
   if (msg.kind === 'KnowsFencings') {
@@ -312,13 +302,12 @@ function onAnnounced(x: FenceHistoryWork, { word: msg }: Announced): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:84 */
 function record(
   x: FenceHistoryWork,
   target: NodeId,
   action: string,
   origin: NodeId | null,
-  means: Means,
+  means: FenceMethod,
   done2: boolean,
 ): void {
   const { self, state } = x
@@ -332,14 +321,13 @@ function record(
   }))
 }
 
-/** spec/cluster/fence-history.mu:126 */
 function mergeOfFenceHistory(x: FenceHistoryWork, more: SortedSet<FenceEvent>): void {
   const { config, state } = x
   if (!x.asked(0, !subset(more, state.events))) return // nothing is new
   state.events = x.wrote(1, retained(union(state.events, more), config.most))
 }
 
-/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:131) */
+/** Answers the local operator, if one is waiting. */
 function conclude(x: FenceHistoryWork, node: NodeId, outcome: FenceOutcome): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.awaited), node))) return // no operator on this node waits for the result
@@ -400,16 +388,15 @@ const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
   draft: (before, write) => produce<FenceHistoryState, Open<FenceHistoryState>>(before, write),
 }
 
-/** spec/cluster/fence-history.mu:25 */
 export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   hears: Regular
     | UnfencingOverruled
     | SyncDone
     | FencingOrdered
-    | Survey
+    | QueryTopology
     | FencingOver
     | FencingFailed
-    | Obey
+    | ApplyRequest
     | EventDated
     | Announced,
   emits: DateEvent | FenceAnswer | Announce,
@@ -418,7 +405,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '99806d7e1cbab4ad997a32a32a27691764b567c6a6e66929cdf91e78b1412855',
+  hash: $hashes['cluster/fence-history.FenceHistory'],
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -429,10 +416,10 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
     UnfencingOverruledShape,
     SyncDoneShape,
     FencingOrderedShape,
-    SurveyShape,
+    QueryTopologyShape,
     FencingOverShape,
     FencingFailedShape,
-    ObeyShape,
+    ApplyRequestShape,
     EventDatedShape,
     AnnouncedShape,
   ],

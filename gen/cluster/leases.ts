@@ -40,26 +40,26 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type Ask,
-  AskShape,
-  type CibWord,
+  type ApplyRequest,
+  ApplyRequestShape,
+  type ClusterRequest,
+  type ControllerMessage,
   type Grant,
   GrantShape,
   type MessageQueued,
   MessageQueuedShape,
-  type Obey,
-  ObeyShape,
-  type Order,
-  type Place,
-  PlaceShape,
   type ProtocolAgreed,
   ProtocolAgreedShape,
+  type SequenceNumber,
+  SequenceNumberShape,
   type StateSetAside,
   StateSetAsideShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
-  type TicketsAre,
-  TicketsAreShape,
+  type TicketsChanged,
+  TicketsChangedShape,
   precedes,
 } from '../cluster/messages.ts'
 import {
@@ -77,6 +77,7 @@ import {
   UnmanageTicketShape,
 } from '../cluster/ticket-members.ts'
 import { ticketMembersProtocol } from '../cluster/versions.ts'
+import { $hashes } from '../hashes.ts'
 import { type LookAhead, LookAheadShape, type TakeDeliveries, TakeDeliveriesShape } from '../totem/delivery-queue.ts'
 import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 
@@ -97,16 +98,14 @@ import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 const file = 'spec/cluster/leases.mu'
 const { delay, int, valueAt } = partialOps(file)
 
-/** To the runtime: a lease has expired on this node. (spec/cluster/leases.mu:19) */
+/** To the runtime: a lease has expired on this node. */
 export type LeaseExpired = Rec & { readonly kind: 'LeaseExpired'; readonly ticket: string }
 
 /**
  * From the controller, whose plan holds up the ring's messages. `GrantInDoubt` answers if they may hold the end of a grant.
- * (spec/cluster/leases.mu:21)
  */
 export type WatchGrants = Rec & { readonly kind: 'WatchGrants' }
 
-/** spec/cluster/leases.mu:22 */
 export type GrantInDoubt = Rec & { readonly kind: 'GrantInDoubt' }
 
 export const LeaseExpiredShape: RecordShape = {
@@ -123,29 +122,29 @@ export const GrantInDoubtShape: RecordShape = { kind: 'record', name: 'GrantInDo
 const expires$ = maker<Expires>('kind', 'ticket')
 const memberSilence$ = maker<MemberSilence>('kind', 'ticket')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Place$ = maker<Place>('ring', 'index')
-const TicketUnmanaged$ = maker<CibWord>('kind', 'ticket')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index')
+const TicketUnmanaged$ = maker<ControllerMessage>('kind', 'ticket')
 const Announce$ = maker<Announce>('kind', 'word')
-const MemberCall$ = maker<CibWord>('kind', 'ring', 'id', 'host', 'request')
-const MemberReply$ = maker<CibWord>('kind', 'ring', 'id', 'caller', 'answer')
+const MemberCall$ = maker<ControllerMessage>('kind', 'ring', 'id', 'host', 'request')
+const MemberReply$ = maker<ControllerMessage>('kind', 'ring', 'id', 'caller', 'answer')
 const GrantInDoubt$ = maker<GrantInDoubt>('kind')
 const LookAhead$ = maker<LookAhead>('kind')
-const Holds$ = maker<CibWord>('kind', 'ring', 'grants', 'revoked')
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
-const Obey$ = maker<Obey>('kind', 'order', 'from')
-const TicketMembers$ = maker<CibWord>('kind', 'ring', 'hosted', 'managed')
+const TicketReport$ = maker<ControllerMessage>('kind', 'ring', 'grants', 'revoked')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
+const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
+const TicketMembers$ = maker<ControllerMessage>('kind', 'ring', 'hosted', 'managed')
 const MemberCalled$ = maker<MemberCalled>('kind', 'id', 'caller', 'request')
 const MemberAnswered$ = maker<MemberAnswered>('kind', 'id', 'answer')
-const TicketsAre$ = maker<TicketsAre>('kind', 'tickets')
+const TicketsChanged$ = maker<TicketsChanged>('kind', 'tickets')
 const Grant$ = maker<Grant>('place', 'standby', 'leased')
 const LeaseExpired$ = maker<LeaseExpired>('kind', 'ticket')
-const Expired$ = maker<CibWord>('kind', 'ring', 'ticket', 'place')
+const Expired$ = maker<ControllerMessage>('kind', 'ring', 'ticket', 'place')
 
 export interface LeasesConfig {}
 
 export interface LeasesState {
   /** For each ticket, the sequence number of its last stored revocation. */
-  readonly revoked: SortedMap<string, Place>
+  readonly revoked: SortedMap<string, SequenceNumber>
   /** The tickets that a member of this site has managed. */
   readonly managedTickets: SortedSet<string>
   /**
@@ -155,9 +154,9 @@ export interface LeasesState {
   /** The valid grants, which are the same on all members of the ring. */
   readonly grants: SortedMap<string, Grant>
   /** The latest revocation or expiry of each ticket, likewise. */
-  readonly revocations: SortedMap<string, Place>
+  readonly revocations: SortedMap<string, SequenceNumber>
   /** The current ring, and the number of grants made on it. */
-  readonly position: Place
+  readonly position: SequenceNumber
   /** How long the messages that are being delivered have waited in this node's queue. */
   readonly lag: number
   /** The tickets of the members on this machine. */
@@ -182,12 +181,12 @@ const memberSilence = (ticket: string): MemberSilence => memberSilence$({ kind: 
 /** The state before `start`. */
 function fresh({ self }: LeasesGiven): LeasesState {
   return {
-    revoked: emptyMap<string, Place>(),
+    revoked: emptyMap<string, SequenceNumber>(),
     managedTickets: emptySet<string>(),
     held: emptyMap<string, Grant>(),
     grants: emptyMap<string, Grant>(),
-    revocations: emptyMap<string, Place>(),
-    position: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
+    revocations: emptyMap<string, SequenceNumber>(),
+    position: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
     lag: 0,
     hostedTickets: emptySet<string>(),
     memberHosts: emptyMap<NodeId, SortedSet<string>>(),
@@ -230,25 +229,25 @@ function react(name: string): Reaction<LeasesWork> {
     .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
     .with('Synchronized', () => x => onSynchronized(x))
     .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
-    .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
+    .with('Ask', () => (x, { body }) => onSubmitRequest(x, body as SubmitRequest))
     .with('Obey', () => onlyFor(
       'order',
       ['LeaseTicket', 'SetTicket', 'SetTicketStandby'],
       'the request does not concern a ticket',
-      (x, { body }) => onObey(x, body as Obey),
+      (x, { body }) => onApplyRequest(x, body as ApplyRequest),
     ))
     .with('expires', () => (x, { body }) => onExpires(x, body as Expires))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/ticket-members.mu:39 */
+/** spec/cluster/ticket-members.mu */
 function onProtocolAgreed(x: LeasesWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   state.mutesMembers = x.wrote(19, protocol < ticketMembersProtocol)
   reportMembers(x)
 }
 
-/** spec/cluster/ticket-members.mu:49 */
+/** spec/cluster/ticket-members.mu */
 function onMemberIntroduced(x: LeasesWork, { tickets }: MemberIntroduced): void {
   const { state } = x
   for (const ticket of tickets.items) {
@@ -260,14 +259,14 @@ function onMemberIntroduced(x: LeasesWork, { tickets }: MemberIntroduced): void 
   reportMembers(x)
 }
 
-/** spec/cluster/ticket-members.mu:56 */
+/** spec/cluster/ticket-members.mu */
 function onMemberSilence(x: LeasesWork, { ticket }: MemberSilence): void {
   const { state } = x
   state.hostedTickets = x.wrote(23, without(state.hostedTickets, setOf<string>([ticket])))
   reportMembers(x)
 }
 
-/** spec/cluster/ticket-members.mu:61 */
+/** spec/cluster/ticket-members.mu */
 function onUnmanageTicket(x: LeasesWork, { ticket }: UnmanageTicket): void {
   const { state } = x
   if (x.asked(24, !state.mutesMembers)) {
@@ -275,7 +274,7 @@ function onUnmanageTicket(x: LeasesWork, { ticket }: UnmanageTicket): void {
   }
 }
 
-/** spec/cluster/ticket-members.mu:64 */
+/** spec/cluster/ticket-members.mu */
 function onCallMember(x: LeasesWork, { id, host, request }: CallMember): void {
   const { state } = x
   if (x.asked(25, !state.mutesMembers)) {
@@ -286,7 +285,7 @@ function onCallMember(x: LeasesWork, { id, host, request }: CallMember): void {
   }
 }
 
-/** spec/cluster/ticket-members.mu:67 */
+/** spec/cluster/ticket-members.mu */
 function onAnswerCall(x: LeasesWork, { id, caller, answer }: AnswerCall): void {
   const { state } = x
   if (x.asked(26, !state.mutesMembers)) {
@@ -297,23 +296,18 @@ function onAnswerCall(x: LeasesWork, { id, caller, answer }: AnswerCall): void {
   }
 }
 
-/** spec/cluster/leases.mu:45 */
 function onRegular(x: LeasesWork, { ring }: Regular): void {
   const { state } = x
-  state.position = x.wrote(27, Place$({ ring, index: 0 }))
+  state.position = x.wrote(27, SequenceNumber$({ ring, index: 0 }))
   state.memberHosts = x.wrote(28, emptyMap<NodeId, SortedSet<string>>())
 }
 
-/** spec/cluster/leases.mu:50 */
 function onTakeDeliveries(x: LeasesWork, { waited }: TakeDeliveries): void {
   const { state } = x
   state.lag = x.wrote(29, waited)
 }
 
-/**
- * A lease that this node times ends with `LeaseExpired`. A grant without a lease ends only with a message.
- * (spec/cluster/leases.mu:53)
- */
+/** A lease that this node times ends with `LeaseExpired`. A grant without a lease ends only with a message. */
 function onWatchGrants(x: LeasesWork): void {
   const { state } = x
   if (x.asked(30, !subset(keysOf(state.grants), keysOf(state.held)))) {
@@ -323,7 +317,6 @@ function onWatchGrants(x: LeasesWork): void {
   }
 }
 
-/** spec/cluster/leases.mu:60 */
 function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
   const { state } = x
   if (!x.asked(32, msg.kind === 'Asked')) return x.refuse(32) // it is no revocation
@@ -339,32 +332,27 @@ function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
   } else {}
 }
 
-/** spec/cluster/leases.mu:65 */
 function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
   const { state } = x
   if (!x.asked(35, !established)) return x.refuse(35) // the state belongs to this cluster
-  state.revoked = x.wrote(36, emptyMap<string, Place>())
+  state.revoked = x.wrote(36, emptyMap<string, SequenceNumber>())
   state.managedTickets = x.wrote(37, state.hostedTickets)
 }
 
-/**
- * `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
- * (spec/cluster/leases.mu:72)
- */
+/** `TicketReport` is sent before the controller's report, so the tickets are known before the first transition. */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
   state.grants = x.wrote(38, emptyMap<string, Grant>())
-  state.revocations = x.wrote(39, emptyMap<string, Place>())
+  state.revocations = x.wrote(39, emptyMap<string, SequenceNumber>())
   publish(x)
   if (x.asked(40, size(state.held) !== 0 || size(state.revoked) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
-      word: Holds$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
+      word: TicketReport$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
     }))
   }
 }
 
-/** spec/cluster/leases.mu:81 */
 function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -378,7 +366,7 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
     if (msg.kind === 'Expired') {
       const { ring: ring2, ticket, place } = msg
       if (x.asked(42, same(ring2, state.position.ring))) {
-        mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, place]]))
+        mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, SequenceNumber>([[ticket, place]]))
         break matched
       }
     }
@@ -389,8 +377,7 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
   }
 }
 
-/** spec/cluster/leases.mu:107 */
-function onAsk(x: LeasesWork, { order }: Ask): void {
+function onSubmitRequest(x: LeasesWork, { order }: SubmitRequest): void {
   if (!x.asked(43, order.kind === 'LeaseTicket')) return x.refuse(43) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
@@ -398,8 +385,7 @@ function onAsk(x: LeasesWork, { order }: Ask): void {
   } else {}
 }
 
-/** spec/cluster/leases.mu:112 */
-function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
+function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): void {
   const { self, state } = x
   matched: {
     if (order.kind === 'LeaseTicket') {
@@ -425,7 +411,7 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
     if (order.kind === 'SetTicketStandby') {
       const { ticket: ticket3, on } = order
       if (x.asked(47, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '124:67').leased)) {
-        x.emit(Obey$({
+        x.emit(ApplyRequest$({
           kind: 'Obey',
           order: SetTicket$({ kind: 'SetTicket', ticket: ticket3, granted: true, standby: on }),
           from: from2,
@@ -440,12 +426,11 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/leases.mu:146 */
 function onExpires(x: LeasesWork, { ticket }: Expires): void {
   expire(x, ticket)
 }
 
-/** spec/cluster/ticket-members.mu:44 */
+/** spec/cluster/ticket-members.mu */
 function reportMembers(x: LeasesWork): void {
   const { state } = x
   // there is nothing to report, or a node would not understand it
@@ -461,8 +446,8 @@ function reportMembers(x: LeasesWork): void {
   }))
 }
 
-/** spec/cluster/ticket-members.mu:71 */
-function receiveOfMembers(x: LeasesWork, msg: CibWord, from2: NodeId): void {
+/** spec/cluster/ticket-members.mu */
+function receiveOfMembers(x: LeasesWork, msg: ControllerMessage, from2: NodeId): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'TicketMembers') {
@@ -508,14 +493,11 @@ function receiveOfMembers(x: LeasesWork, msg: CibWord, from2: NodeId): void {
   }
 }
 
-/**
- * Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
- * (spec/cluster/leases.mu:90)
- */
+/** Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie. */
 function mergeOfLeases(
   x: LeasesWork,
   theirs: SortedMap<string, Grant>,
-  theirRevocations: SortedMap<string, Place>,
+  theirRevocations: SortedMap<string, SequenceNumber>,
 ): void {
   const { state } = x
   state.revocations = x.wrote(
@@ -555,21 +537,18 @@ function mergeOfLeases(
   publish(x)
 }
 
-/** spec/cluster/leases.mu:105 */
 function publish(x: LeasesWork): void {
   const { state } = x
-  x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
+  x.emit(TicketsChanged$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
-/** spec/cluster/leases.mu:132 */
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
   state.position = x.wrote(13, alter(state.position, { index: int(state.position.index + 1, '133:23') }))
   state.held = x.wrote(14, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
-  mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
+  mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, SequenceNumber>())
 }
 
-/** spec/cluster/leases.mu:138 */
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
@@ -580,10 +559,9 @@ function revoke(x: LeasesWork, ticket: string): void {
   )) {
     state.revoked = x.wrote(16, put(state.revoked, ticket, state.position))
   }
-  mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
+  mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, SequenceNumber>([[ticket, state.position]]))
 }
 
-/** spec/cluster/leases.mu:147 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
@@ -601,12 +579,12 @@ function expire(x: LeasesWork, ticket: string): void {
   state.held = x.wrote(18, dropKeys(state.held, setOf<string>([ticket])))
 }
 
-/** spec/cluster/ticket-members.mu:37 */
+/** spec/cluster/ticket-members.mu */
 function isHosted({ state }: LeasesReading, ticket: string): boolean {
   return has(state.hostedTickets, ticket) || state.memberHosts.values.some(tickets => has(tickets, ticket))
 }
 
-/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:103) */
+/** The grants that are later than their ticket's last revocation. */
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
@@ -673,12 +651,12 @@ const sites: readonly Site[] = [
 
 const rules: Rules<LeasesConfig, LeasesState> = {
   state: [
-    { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: true },
+    { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: SequenceNumberShape }, durable: true },
     { name: 'managedTickets', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
     { name: 'held', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
     { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
-    { name: 'revocations', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: false },
-    { name: 'position', shape: PlaceShape, durable: false },
+    { name: 'revocations', shape: { kind: 'map', key: { kind: 'text' }, of: SequenceNumberShape }, durable: false },
+    { name: 'position', shape: SequenceNumberShape, durable: false },
     { name: 'lag', shape: { kind: 'duration' }, durable: false },
     { name: 'hostedTickets', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     {
@@ -693,7 +671,6 @@ const rules: Rules<LeasesConfig, LeasesState> = {
   draft: (before, write) => produce<LeasesState, Open<LeasesState>>(before, write),
 }
 
-/** spec/cluster/leases.mu:24 */
 export const Leases: Machine<LeasesConfig, LeasesState, {
   hears: ProtocolAgreed
     | MemberIntroduced
@@ -707,15 +684,22 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
     | StateSetAside
     | Synchronized
     | Announced
-    | Ask
-    | Obey,
-  emits: Announce | MemberCalled | MemberAnswered | TicketsAre | LeaseExpired | GrantInDoubt | LookAhead | Obey,
+    | SubmitRequest
+    | ApplyRequest,
+  emits: Announce
+    | MemberCalled
+    | MemberAnswered
+    | TicketsChanged
+    | LeaseExpired
+    | GrantInDoubt
+    | LookAhead
+    | ApplyRequest,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '8200dcdd8889be1e7eef67ca6e84e1e6d6b7436cf4a1ec343c4fe7cfe8490a34',
+  hash: $hashes['cluster/leases.Leases'],
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -737,19 +721,19 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
     StateSetAsideShape,
     SynchronizedShape,
     AnnouncedShape,
-    AskShape,
-    ObeyShape,
+    SubmitRequestShape,
+    ApplyRequestShape,
   ],
   sends: [],
   emits: [
     AnnounceShape,
     MemberCalledShape,
     MemberAnsweredShape,
-    TicketsAreShape,
+    TicketsChangedShape,
     LeaseExpiredShape,
     GrantInDoubtShape,
     LookAheadShape,
-    ObeyShape,
+    ApplyRequestShape,
   ],
   sites,
   rules,

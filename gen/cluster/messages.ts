@@ -22,21 +22,35 @@ import { type Request, RequestShape, type SwitchOn, SwitchOnShape } from '../clu
 import { type RoleReport, RoleReportShape } from '../cluster/gate/role-reports.ts'
 import { type Naming, NamingShape } from '../cluster/identity.ts'
 import { type Snapshot, SnapshotShape } from '../cluster/nodelist.ts'
-import { type Ending, EndingShape, type Job, JobShape, type Own, OwnShape } from '../cluster/outcomes.ts'
+import {
+  type AgentResult,
+  AgentResultShape,
+  type Job,
+  JobShape,
+  type NodeHistory,
+  NodeHistoryShape,
+} from '../cluster/outcomes.ts'
 import { type Absence, AbsenceShape } from '../cluster/peers.ts'
 import { type Provenance, ProvenanceShape } from '../cluster/provenance.ts'
-import { type Notice, NoticeShape } from '../cluster/recovery.ts'
+import { type RecoveryHint, RecoveryHintShape } from '../cluster/recovery.ts'
 import {
-  type Account,
-  AccountShape,
   type Directive,
   DirectiveShape,
-  type Tenure,
-  TenureShape,
+  type RemoteReport,
+  RemoteReportShape,
+  type RemoteSession,
+  RemoteSessionShape,
 } from '../cluster/remote-messages.ts'
 import { type CommitState, CommitStateShape, type Revision, RevisionShape } from '../cluster/revisions.ts'
-import type { Seating } from '../cluster/roster.ts'
-import { type Change, ChangeShape, type Cib, CibShape, type Deletion, DeletionShape } from '../policy/cib.ts'
+import type { NodeMapping } from '../cluster/roster.ts'
+import {
+  type Cib,
+  CibShape,
+  type Deletion,
+  DeletionShape,
+  type ParameterChange,
+  ParameterChangeShape,
+} from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
@@ -53,20 +67,17 @@ import { type Ring, RingShape } from '../totem/types.ts'
 const file = 'spec/cluster/messages.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/**
- * A sequence number in the total order: a ring, and the number of events counted on it so far.
- * (spec/cluster/messages.mu:30)
- */
-export type Place = Rec & { readonly ring: Ring; readonly index: number }
+/** A sequence number in the total order: a ring, and the number of events counted on it so far. */
+export type SequenceNumber = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
- * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:34)
+ * `hosts` maps each node id to its index in `cib.nodes`.
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:36) */
-export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
+/** A member's copy of the CIB, including status, as of sequence number `place`. */
+export type Replica = Rec & { readonly place: SequenceNumber; readonly cluster: Cluster }
 
 /**
  * The configuration as it is stored and replicated, without status.
@@ -75,7 +86,7 @@ export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
  * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
  * - `defined`: for each resource, the revision at which its parameters last changed.
  * - `imported`: the revision that was taken over from a release that stored no lineage.
- * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:44)
+ * - `edits`: the receipts and history of edits (see `cluster/edits`).
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -88,9 +99,8 @@ export type Configuration = Rec & {
 
 /**
  * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
- * (spec/cluster/messages.mu:53)
  */
-export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
+export type Grant = Rec & { readonly place: SequenceNumber; readonly standby: boolean; readonly leased: boolean }
 
 /**
  * The status report that each member multicasts on a new ring. The reports replace Pacemaker's join protocol.
@@ -105,16 +115,15 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
  * - `rebooting`: the nodes for which the sender has called a device to reboot them, and the ring of each call (see `controller/reboots`).
  * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
  * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
- * (spec/cluster/messages.mu:67)
  */
-export type Report = Rec & {
+export type MemberStatus = Rec & {
   readonly quorate: boolean
   readonly fresh: boolean
   readonly departed: boolean
   readonly since: number
   readonly panics: boolean
   readonly now: number
-  readonly own: Own
+  readonly own: NodeHistory
   readonly rebooting: SortedMap<NodeId, number>
   readonly unprobed: SortedSet<Job>
   readonly absences: SortedMap<NodeId, Absence>
@@ -123,16 +132,14 @@ export type Report = Rec & {
 
 /**
  * A resource is locked to `node` (see `cluster/shutdown-locks`). `since` is the cluster's time, once that has been read.
- * (spec/cluster/messages.mu:86)
  */
 export type ShutdownLock = Rec & { readonly node: NodeId; readonly since: number | null }
 
-/** The cluster's time and the locks by resource, as a member last knew them. (spec/cluster/messages.mu:88) */
+/** The cluster's time and the locks by resource, as a member last knew them. */
 export type Carryover = Rec & { readonly time: LocalTime | null; readonly locks: SortedMap<string, ShutdownLock> }
 
 /**
  * An operator states that a resource has at most this role on a node. `number` selects one instance of a globally unique clone.
- * (spec/cluster/messages.mu:91)
  */
 export type RoleConfirmation = Rec & {
   readonly resource: string
@@ -141,8 +148,8 @@ export type RoleConfirmation = Rec & {
   readonly role: number
 }
 
-/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:94) */
-export type Order =
+/** A request to the cluster, from an operator or from the daemon itself. */
+export type ClusterRequest =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
   | Rec & { readonly kind: 'Revise'; readonly edit: Edit }
@@ -165,9 +172,9 @@ export type Order =
 
 /**
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
- * was sent on an earlier ring. (spec/cluster/messages.mu:135)
+ * was sent on an earlier ring.
  */
-export type CibWord =
+export type ControllerMessage =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
   | Rec & {
     readonly kind: 'Offers'
@@ -186,7 +193,7 @@ export type CibWord =
   }
   | Rec & { readonly kind: 'CibSupplied'; readonly ring: Ring; readonly configuration: Configuration }
   | Rec & { readonly kind: 'KeepsAside'; readonly revisions: List<Revision> }
-  | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: Order; readonly base: number }
+  | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: ClusterRequest; readonly base: number }
   | Rec & { readonly kind: 'Applied'; readonly asker: NodeId; readonly id: number }
   | Rec & { readonly kind: 'CommitOffer'; readonly ring: Ring; readonly commit: CommitState }
   | Rec & { readonly kind: 'RevisionStored'; readonly ring: Ring; readonly revision: Revision }
@@ -205,9 +212,9 @@ export type CibWord =
     readonly kind: 'Holds'
     readonly ring: Ring
     readonly grants: SortedMap<string, Grant>
-    readonly revoked: SortedMap<string, Place>
+    readonly revoked: SortedMap<string, SequenceNumber>
   }
-  | Rec & { readonly kind: 'Expired'; readonly ring: Ring; readonly ticket: string; readonly place: Place }
+  | Rec & { readonly kind: 'Expired'; readonly ring: Ring; readonly ticket: string; readonly place: SequenceNumber }
   | Rec & { readonly kind: 'FencingEnded'; readonly event: FenceEvent }
   | Rec & { readonly kind: 'KnowsFencings'; readonly events: SortedSet<FenceEvent> }
   | Rec & { readonly kind: 'Heartbeat'; readonly ring: Ring; readonly deadline: number | null }
@@ -235,14 +242,19 @@ export type CibWord =
     readonly gained: SortedSet<NodeId>
     readonly broken: SortedSet<NodeId>
   }
-  | Rec & { readonly kind: 'Relays'; readonly satellite: NodeId; readonly tenure: Tenure; readonly account: Account }
+  | Rec & {
+    readonly kind: 'Relays'
+    readonly satellite: NodeId
+    /** session */ readonly tenure: RemoteSession
+    /** report */ readonly account: RemoteReport
+  }
   | Rec & { readonly kind: 'Noted'; readonly ring: Ring }
   | Rec & { readonly kind: 'GoesOn'; readonly ring: Ring }
   | Rec & { readonly kind: 'GivesUp'; readonly ring: Ring; readonly satellites: SortedSet<NodeId> }
-  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: Report }
+  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: MemberStatus }
   | Rec & { readonly kind: 'InDoubt'; readonly ring: Ring; readonly resources: SortedSet<string> }
   | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
-  | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: Ending }
+  | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: AgentResult }
   | Rec & {
     readonly kind: 'Fenced'
     readonly node: NodeId
@@ -297,38 +309,35 @@ export type CibWord =
     readonly answer: string
   }
 
-/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:271) */
-export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
+/** Multicasts a message to all members, including this one. */
+export type Announce = Rec & { readonly kind: 'Announce'; /** msg */ readonly word: ControllerMessage }
 
-/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:273) */
-export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
+/** Delivers a message, in the ring's total order. */
+export type Announced = Rec & {
+  readonly kind: 'Announced'
+  /** msg */ readonly word: ControllerMessage
+  readonly from: NodeId
+}
 
-/**
- * A message that still waits in the queue of `totem/delivery-queue`, and may never take effect.
- * (spec/cluster/messages.mu:275)
- */
-export type MessageQueued = Rec & { readonly kind: 'MessageQueued'; readonly msg: CibWord }
+/** A message that still waits in the queue of `totem/delivery-queue`, and may never take effect. */
+export type MessageQueued = Rec & { readonly kind: 'MessageQueued'; readonly msg: ControllerMessage }
 
 /**
  * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
  * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
- * (spec/cluster/messages.mu:279)
  */
-export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
+export type RunAgent = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: RecoveryHint | null }
 
-/** The result of `RunAgent`. (spec/cluster/messages.mu:281) */
-export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
+/** The result of `RunAgent`. */
+export type AgentExited = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: AgentResult }
 
-/**
- * Comes before the `AgentExited` of a stop whose agent asks for settling stops.
- * (spec/cluster/messages.mu:283)
- */
-export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
+/** Comes before the `AgentExited` of a stop whose agent asks for settling stops. */
+export type SettlingRequested = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
  * other parameters than the stored CIB has.
- * `sameBoot`: the machine has not been reset since. (spec/cluster/messages.mu:287)
+ * `sameBoot`: the machine has not been reset since.
  */
 export type Inherited = Rec & {
   readonly kind: 'Inherited'
@@ -338,81 +347,66 @@ export type Inherited = Rec & {
 
 /**
  * Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
- * (spec/cluster/messages.mu:289)
  */
 export type CompareParameters = Rec & { readonly kind: 'CompareParameters'; readonly job: Job }
 
-/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:291) */
+/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly job: Job
-  readonly change: Change
+  readonly change: ParameterChange
 }
 
 /**
  * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
  * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
- * (spec/cluster/messages.mu:294)
  */
-export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
+export type SubmitRequest = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: ClusterRequest }
 
-/**
- * The answer to `SubmitRequest`. `done` means that all members have applied the request.
- * (spec/cluster/messages.mu:296)
- */
-export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
+/** The answer to `SubmitRequest`. `done` means that all members have applied the request. */
+export type RequestAnswered = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** Withdraws an unanswered request. (spec/cluster/messages.mu:298) */
+/** Withdraws an unanswered request. */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:300) */
+/** The time in seconds, given periodically so that failures expire. */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
-/** Asks the runtime for the local time. `ClockRead` is the answer. (spec/cluster/messages.mu:302) */
+/** Asks the runtime for the local time. `ClockRead` is the answer. */
 export type ReadClock = Rec & { readonly kind: 'ReadClock' }
 
-/** spec/cluster/messages.mu:303 */
 export type ClockRead = Rec & { readonly kind: 'ClockRead'; readonly reading: LocalTime }
 
-/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:306) */
+/** A clean shutdown was not possible, and the node leaves regardless. */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:308) */
+/** The cluster reports this node as fenced, although it still runs. */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** `node` has computed another plan than this member. (spec/cluster/messages.mu:310) */
+/** `node` has computed another plan than this member. */
 export type PlansDiffer = Rec & { readonly kind: 'PlansDiffer'; readonly node: NodeId }
 
-/** The planner has ended with an error on this member. (spec/cluster/messages.mu:312) */
+/** The planner has ended with an error on this member. */
 export type PlanFailed = Rec & { readonly kind: 'PlanFailed'; readonly error: string }
 
-/**
- * In place of `Planned`: the steps of `cluster/planner/fallback` begin, and fence these nodes.
- * (spec/cluster/messages.mu:314)
- */
+/** In place of `Planned`: the steps of `cluster/planner/fallback` begin, and fence these nodes. */
 export type FallbackBegun = Rec & { readonly kind: 'FallbackBegun'; readonly fenced: SortedSet<NodeId> }
 
-/**
- * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
- * (spec/cluster/messages.mu:316)
- */
+/** After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more. */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
-/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:319) */
+/** To replication, at startup: the CIB to use if none is stored. */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:321) */
+/** From replication, at startup: the stored CIB. */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/**
- * From replication, before `Synchronized`: the new ring uses this version of the protocol.
- * (spec/cluster/messages.mu:323)
- */
+/** From replication, before `Synchronized`: the new ring uses this version of the protocol. */
 export type ProtocolAgreed = Rec & { readonly kind: 'ProtocolAgreed'; readonly protocol: number }
 
 /**
  * From replication, before `Synchronized`: the stored state was of another cluster. If this daemon was `established` in that one, what
- * it knows of the other machines still holds. (spec/cluster/messages.mu:326)
+ * it knows of the other machines still holds.
  */
 export type StateSetAside = Rec & {
   readonly kind: 'StateSetAside'
@@ -422,7 +416,7 @@ export type StateSetAside = Rec & {
 
 /**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster/messages.mu:329)
+ * this node's previous configuration.
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
@@ -432,45 +426,32 @@ export type Synchronized = Rec & {
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster/messages.mu:331)
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:333) */
+/** From replication: the configuration has changed on the current ring. */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:335) */
-export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
+/** From replication: apply a request that does not change the configuration. */
+export type ApplyRequest = Rec & { readonly kind: 'Obey'; readonly order: ClusterRequest; readonly from: NodeId }
 
-/**
- * From the leases: the granted tickets. The value is true for a ticket on standby.
- * (spec/cluster/messages.mu:337)
- */
-export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
+/** From the leases: the granted tickets. The value is true for a ticket on standby. */
+export type TicketsChanged = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/**
- * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster/messages.mu:339)
- */
-export type AttributesAre = Rec & {
+/** From the attributes: the transient attributes that the scheduler sees, by node and name. */
+export type AttributesChanged = Rec & {
   readonly kind: 'AttributesAre'
   readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
 }
 
-/**
- * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster/messages.mu:341)
- */
+/** To the fence scheduler: all fencing that the transition waits for. It replaces the previous set. */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
-/**
- * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
- * (spec/cluster/messages.mu:343)
- */
+/** To the fence scheduler: an operator on node `origin` has asked to fence `node`. */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
   readonly node: NodeId
@@ -480,45 +461,42 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster/messages.mu:345)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
  * was computed from, at sequence number `place`, since the configuration may change again in the same step. The `deferred` actions are left
- * to a later transition. (spec/cluster/messages.mu:349)
+ * to a later transition.
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
   readonly transition: Transition
   readonly host: number
   readonly cluster: Cluster
-  readonly place: Place
+  readonly place: SequenceNumber
   readonly deferred: SortedSet<number>
 }
 
 /**
  * To the executor: run an operation. `action` is its index in the transition, or -1 for an operation that the controller added.
- * (spec/cluster/messages.mu:351)
  */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster/messages.mu:352 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** From the executor: the result of an operation. (spec/cluster/messages.mu:354) */
-export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
+/** From the executor: the result of an operation. */
+export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: AgentResult }
 
-/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:356) */
+/** To the executor: emit `ReadyToExit` once the running agents have ended. */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
  * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:360)
+ * `RemoteLost`, no transition is computed until `Proceed`.
  */
-export type Expecting = Rec & {
+export type SatellitesExpected = Rec & {
   readonly kind: 'Expecting'
   readonly satellites: SortedSet<NodeId>
   readonly unclean: SortedSet<NodeId>
@@ -527,59 +505,51 @@ export type Expecting = Rec & {
   readonly redefined: boolean
 }
 
-/**
- * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
- * (spec/cluster/messages.mu:368)
- */
-export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
+/** To `cluster/remote-nodes`: a command for a satellite, which its parent forwards. */
+export type CommandSatellite = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster/messages.mu:370)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster/messages.mu:372)
  */
-export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
+export type SatellitesSupported = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** A satellite has reported its whole state. (spec/cluster/messages.mu:374) */
-export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
+/** A satellite has reported its whole state. */
+export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: NodeHistory }
 
-/** These satellites get a new grace period. (spec/cluster/messages.mu:376) */
+/** These satellites get a new grace period. */
 export type GraceRenewed = Rec & { readonly kind: 'GraceRenewed'; readonly satellites: SortedSet<NodeId> }
 
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:378) */
+/** A satellite's session has ended, so its state is no longer known. */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** The result of an operation on a satellite. (spec/cluster/messages.mu:380) */
-export type RemoteRan = Rec & {
+/** The result of an operation on a satellite. */
+export type RemoteResult = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
   readonly job: Job
-  readonly ending: Ending
+  readonly ending: AgentResult
 }
 
-/** A satellite wants to shut down. (spec/cluster/messages.mu:382) */
-export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
+/** A satellite wants to shut down. */
+export type RemoteShutdownRequested = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
-/**
- * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster/messages.mu:384)
- */
+/** These satellites may start resources on this ring, which must be stored in `seen` first. */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster/messages.mu:386)
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
-export const PlaceShape: RecordShape = {
+export const SequenceNumberShape: RecordShape = {
   kind: 'record',
   name: 'Place',
+  source: 'SequenceNumber',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'index', shape: { kind: 'int' } }],
 }
@@ -599,7 +569,7 @@ export const ReplicaShape: RecordShape = {
   kind: 'record',
   name: 'Replica',
   tag: false,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'cluster', shape: ClusterShape }],
+  fields: [{ name: 'place', shape: SequenceNumberShape }, { name: 'cluster', shape: ClusterShape }],
 }
 
 export const ConfigurationShape: RecordShape = {
@@ -621,15 +591,16 @@ export const GrantShape: RecordShape = {
   name: 'Grant',
   tag: false,
   fields: [
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', shape: SequenceNumberShape },
     { name: 'standby', shape: { kind: 'bool' } },
     { name: 'leased', shape: { kind: 'bool' } },
   ],
 }
 
-export const ReportShape: RecordShape = {
+export const MemberStatusShape: RecordShape = {
   kind: 'record',
   name: 'Report',
+  source: 'MemberStatus',
   tag: false,
   fields: [
     { name: 'quorate', shape: { kind: 'bool' } },
@@ -638,7 +609,7 @@ export const ReportShape: RecordShape = {
     { name: 'since', shape: { kind: 'int' } },
     { name: 'panics', shape: { kind: 'bool' } },
     { name: 'now', shape: { kind: 'int' } },
-    { name: 'own', shape: OwnShape },
+    { name: 'own', shape: NodeHistoryShape },
     { name: 'rebooting', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
     { name: 'unprobed', shape: { kind: 'set', of: JobShape } },
     { name: 'absences', shape: { kind: 'map', key: { kind: 'node' }, of: AbsenceShape } },
@@ -678,9 +649,10 @@ export const RoleConfirmationShape: RecordShape = {
   ],
 }
 
-export const OrderShape: EnumShape = {
+export const ClusterRequestShape: EnumShape = {
   kind: 'enum',
   name: 'Order',
+  source: 'ClusterRequest',
   cases: [
     {
       name: 'Configure',
@@ -725,19 +697,21 @@ export const OrderShape: EnumShape = {
       name: 'FenceAtOnce',
       fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'action', shape: { kind: 'text' } }],
     },
-    { name: 'Retire', fields: [] },
+    { name: 'Retire', source: 'RequestShutdown', fields: [] },
     { name: 'Barrier', fields: [] },
     { name: 'ConfirmRole', fields: [{ name: 'confirmation', shape: RoleConfirmationShape }] },
   ],
 }
 
-export const CibWordShape: EnumShape = {
+export const ControllerMessageShape: EnumShape = {
   kind: 'enum',
   name: 'CibWord',
+  source: 'ControllerMessage',
   cases: [
     { name: 'HasDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
     {
       name: 'Offers',
+      source: 'RevisionOffer',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'revision', shape: RevisionShape },
@@ -747,6 +721,7 @@ export const CibWordShape: EnumShape = {
     },
     {
       name: 'Hands',
+      source: 'CibSync',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
     },
     {
@@ -762,12 +737,17 @@ export const CibWordShape: EnumShape = {
       name: 'CibSupplied',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
     },
-    { name: 'KeepsAside', fields: [{ name: 'revisions', shape: { kind: 'list', of: RevisionShape } }] },
+    {
+      name: 'KeepsAside',
+      source: 'ConflictReport',
+      fields: [{ name: 'revisions', shape: { kind: 'list', of: RevisionShape } }],
+    },
     {
       name: 'Asked',
+      source: 'RequestSubmitted',
       fields: [
         { name: 'id', shape: { kind: 'int' } },
-        { name: 'order', shape: OrderShape },
+        { name: 'order', shape: ClusterRequestShape },
         { name: 'base', shape: { kind: 'int' } },
       ],
     },
@@ -803,13 +783,14 @@ export const CibWordShape: EnumShape = {
         { name: 'enough', shape: { kind: 'bool' } },
       ],
     },
-    { name: 'Lists', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
+    { name: 'Lists', source: 'NodelistReport', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
     {
       name: 'Holds',
+      source: 'TicketReport',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape } },
-        { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape } },
+        { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: SequenceNumberShape } },
       ],
     },
     {
@@ -817,11 +798,15 @@ export const CibWordShape: EnumShape = {
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'ticket', shape: { kind: 'text' } },
-        { name: 'place', shape: PlaceShape },
+        { name: 'place', shape: SequenceNumberShape },
       ],
     },
     { name: 'FencingEnded', fields: [{ name: 'event', shape: FenceEventShape }] },
-    { name: 'KnowsFencings', fields: [{ name: 'events', shape: { kind: 'set', of: FenceEventShape } }] },
+    {
+      name: 'KnowsFencings',
+      source: 'FenceHistorySync',
+      fields: [{ name: 'events', shape: { kind: 'set', of: FenceEventShape } }],
+    },
     {
       name: 'Heartbeat',
       fields: [
@@ -832,13 +817,18 @@ export const CibWordShape: EnumShape = {
     { name: 'HeartbeatAck', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
     {
       name: 'AwaitsReset',
+      source: 'ResetWaitRequest',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'node', shape: { kind: 'node' } },
         { name: 'time', shape: { kind: 'duration' } },
       ],
     },
-    { name: 'Waited', fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }] },
+    {
+      name: 'Waited',
+      source: 'ResetWaitDone',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'node', shape: { kind: 'node' } }],
+    },
     {
       name: 'AttributesOf',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'snapshot', shape: AttributeSnapshotShape }],
@@ -855,6 +845,7 @@ export const CibWordShape: EnumShape = {
     { name: 'AttributeFlush', fields: [{ name: 'ring', shape: RingShape }, { name: 'name', shape: { kind: 'text' } }] },
     {
       name: 'Misses',
+      source: 'OverdueSatellites',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'satellites', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
@@ -863,6 +854,7 @@ export const CibWordShape: EnumShape = {
     },
     {
       name: 'Connects',
+      source: 'ConnectionChanges',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'gained', shape: { kind: 'set', of: { kind: 'node' } } },
@@ -871,28 +863,38 @@ export const CibWordShape: EnumShape = {
     },
     {
       name: 'Relays',
+      source: 'RelayedReport',
       fields: [
         { name: 'satellite', shape: { kind: 'node' } },
-        { name: 'tenure', shape: TenureShape },
-        { name: 'account', shape: AccountShape },
+        { name: 'tenure', source: 'session', shape: RemoteSessionShape },
+        { name: 'account', source: 'report', shape: RemoteReportShape },
       ],
     },
-    { name: 'Noted', fields: [{ name: 'ring', shape: RingShape }] },
-    { name: 'GoesOn', fields: [{ name: 'ring', shape: RingShape }] },
+    { name: 'Noted', source: 'StoredAck', fields: [{ name: 'ring', shape: RingShape }] },
+    { name: 'GoesOn', source: 'ResumeWithoutSatellites', fields: [{ name: 'ring', shape: RingShape }] },
     {
       name: 'GivesUp',
+      source: 'GracePeriodOver',
       fields: [
         { name: 'ring', shape: RingShape },
         { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
       ],
     },
-    { name: 'Brings', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: ReportShape }] },
+    {
+      name: 'Brings',
+      source: 'StateReport',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: MemberStatusShape }],
+    },
     {
       name: 'InDoubt',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'resources', shape: { kind: 'set', of: { kind: 'text' } } }],
     },
     { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
-    { name: 'Ran', fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }] },
+    {
+      name: 'Ran',
+      source: 'OperationResult',
+      fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }],
+    },
     {
       name: 'Fenced',
       fields: [
@@ -930,11 +932,11 @@ export const CibWordShape: EnumShape = {
       name: 'SwitchOnsInFlight',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'calls', shape: { kind: 'set', of: SwitchOnShape } }],
     },
-    { name: 'Ticks', fields: [{ name: 'now', shape: { kind: 'int' } }] },
-    { name: 'Enough', fields: [] },
+    { name: 'Ticks', source: 'ClockTick', fields: [{ name: 'now', shape: { kind: 'int' } }] },
+    { name: 'Enough', source: 'StartupTimeout', fields: [] },
     { name: 'CarriedOver', fields: [{ name: 'ring', shape: RingShape }, { name: 'carryover', shape: CarryoverShape }] },
     { name: 'TimeReached', fields: [{ name: 'ring', shape: RingShape }, { name: 'reading', shape: LocalTimeShape }] },
-    { name: 'PromotionDue', fields: [] },
+    { name: 'PromotionDue', source: 'PauseOver', fields: [] },
     { name: 'PlanDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
     { name: 'NeverQuorate', fields: [{ name: 'ring', shape: RingShape }] },
     { name: 'Proposal', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'job', shape: JobShape }] },
@@ -978,40 +980,43 @@ export const AnnounceShape: RecordShape = {
   kind: 'record',
   name: 'Announce',
   tag: true,
-  fields: [{ name: 'word', shape: CibWordShape }],
+  fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }],
 }
 
 export const AnnouncedShape: RecordShape = {
   kind: 'record',
   name: 'Announced',
   tag: true,
-  fields: [{ name: 'word', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
 export const MessageQueuedShape: RecordShape = {
   kind: 'record',
   name: 'MessageQueued',
   tag: true,
-  fields: [{ name: 'msg', shape: CibWordShape }],
+  fields: [{ name: 'msg', shape: ControllerMessageShape }],
 }
 
-export const RunShape: RecordShape = {
+export const RunAgentShape: RecordShape = {
   kind: 'record',
   name: 'Run',
+  source: 'RunAgent',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: { kind: 'option', of: NoticeShape } }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: { kind: 'option', of: RecoveryHintShape } }],
 }
 
-export const EndedShape: RecordShape = {
+export const AgentExitedShape: RecordShape = {
   kind: 'record',
   name: 'Ended',
+  source: 'AgentExited',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }],
 }
 
-export const SettlesShape: RecordShape = {
+export const SettlingRequestedShape: RecordShape = {
   kind: 'record',
   name: 'Settles',
+  source: 'SettlingRequested',
   tag: true,
   fields: [{ name: 'job', shape: JobShape }],
 }
@@ -1037,19 +1042,21 @@ export const ParametersComparedShape: RecordShape = {
   kind: 'record',
   name: 'ParametersCompared',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'change', shape: ChangeShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'change', shape: ParameterChangeShape }],
 }
 
-export const AskShape: RecordShape = {
+export const SubmitRequestShape: RecordShape = {
   kind: 'record',
   name: 'Ask',
+  source: 'SubmitRequest',
   tag: true,
-  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'order', shape: OrderShape }],
+  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'order', shape: ClusterRequestShape }],
 }
 
-export const AnswerShape: RecordShape = {
+export const RequestAnsweredShape: RecordShape = {
   kind: 'record',
   name: 'Answer',
+  source: 'RequestAnswered',
   tag: true,
   fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'done', shape: { kind: 'bool' } }],
 }
@@ -1158,23 +1165,26 @@ export const ReconfiguredShape: RecordShape = {
   fields: [{ name: 'cluster', shape: ClusterShape }, { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } }],
 }
 
-export const ObeyShape: RecordShape = {
+export const ApplyRequestShape: RecordShape = {
   kind: 'record',
   name: 'Obey',
+  source: 'ApplyRequest',
   tag: true,
-  fields: [{ name: 'order', shape: OrderShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'order', shape: ClusterRequestShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
-export const TicketsAreShape: RecordShape = {
+export const TicketsChangedShape: RecordShape = {
   kind: 'record',
   name: 'TicketsAre',
+  source: 'TicketsChanged',
   tag: true,
   fields: [{ name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } }],
 }
 
-export const AttributesAreShape: RecordShape = {
+export const AttributesChangedShape: RecordShape = {
   kind: 'record',
   name: 'AttributesAre',
+  source: 'AttributesChanged',
   tag: true,
   fields: [
     {
@@ -1221,7 +1231,7 @@ export const PlannedShape: RecordShape = {
     { name: 'transition', shape: TransitionShape },
     { name: 'host', shape: { kind: 'int' } },
     { name: 'cluster', shape: ClusterShape },
-    { name: 'place', shape: PlaceShape },
+    { name: 'place', shape: SequenceNumberShape },
     { name: 'deferred', shape: { kind: 'set', of: { kind: 'int' } } },
   ],
 }
@@ -1244,14 +1254,15 @@ export const FinishedShape: RecordShape = {
   kind: 'record',
   name: 'Finished',
   tag: true,
-  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: EndingShape }],
+  fields: [{ name: 'job', shape: JobShape }, { name: 'ending', shape: AgentResultShape }],
 }
 
 export const DrainShape: RecordShape = { kind: 'record', name: 'Drain', tag: true, fields: [] }
 
-export const ExpectingShape: RecordShape = {
+export const SatellitesExpectedShape: RecordShape = {
   kind: 'record',
   name: 'Expecting',
+  source: 'SatellitesExpected',
   tag: true,
   fields: [
     { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
@@ -1262,9 +1273,10 @@ export const ExpectingShape: RecordShape = {
   ],
 }
 
-export const DirectedShape: RecordShape = {
+export const CommandSatelliteShape: RecordShape = {
   kind: 'record',
   name: 'Directed',
+  source: 'CommandSatellite',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'directive', shape: DirectiveShape }],
 }
@@ -1276,13 +1288,19 @@ export const RemotesSettledShape: RecordShape = {
   fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-export const AllKnowSatellitesShape: RecordShape = { kind: 'record', name: 'AllKnowSatellites', tag: true, fields: [] }
+export const SatellitesSupportedShape: RecordShape = {
+  kind: 'record',
+  name: 'AllKnowSatellites',
+  source: 'SatellitesSupported',
+  tag: true,
+  fields: [],
+}
 
 export const RemoteFoundShape: RecordShape = {
   kind: 'record',
   name: 'RemoteFound',
   tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'own', shape: OwnShape }],
+  fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'own', shape: NodeHistoryShape }],
 }
 
 export const GraceRenewedShape: RecordShape = {
@@ -1299,20 +1317,22 @@ export const RemoteLostShape: RecordShape = {
   fields: [{ name: 'node', shape: { kind: 'node' } }],
 }
 
-export const RemoteRanShape: RecordShape = {
+export const RemoteResultShape: RecordShape = {
   kind: 'record',
   name: 'RemoteRan',
+  source: 'RemoteResult',
   tag: true,
   fields: [
     { name: 'node', shape: { kind: 'node' } },
     { name: 'job', shape: JobShape },
-    { name: 'ending', shape: EndingShape },
+    { name: 'ending', shape: AgentResultShape },
   ],
 }
 
-export const RemoteRetiresShape: RecordShape = {
+export const RemoteShutdownRequestedShape: RecordShape = {
   kind: 'record',
   name: 'RemoteRetires',
+  source: 'RemoteShutdownRequested',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }],
 }
@@ -1331,7 +1351,7 @@ export const ProceedShape: RecordShape = {
   fields: [{ name: 'without', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-const Seating$ = maker<Seating>('nodes', 'hosts')
+const NodeMapping$ = maker<NodeMapping>('nodes', 'hosts')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
 /**
@@ -1339,11 +1359,8 @@ const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandt
  */
 export const shutdownBarrierId: number = 0
 
-/**
- * The members whose daemon has started since another member called a device to reboot them.
- * (spec/cluster/messages.mu:82)
- */
-export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
+/** The members whose daemon has started since another member called a device to reboot them. */
+export function nodesBeingRebooted(reports: SortedMap<NodeId, MemberStatus>): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(reports).filter(
       ([n, target]) => reports.values.some(r => (get(r.rebooting, n) ?? target.since) < target.since)
@@ -1351,11 +1368,8 @@ export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSe
   )
 }
 
-/**
- * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/messages.mu:126)
- */
-export function isPerishable(order: Order): boolean {
+/** Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold. */
+export function isPerishable(order: ClusterRequest): boolean {
   return order.kind === 'LeaseTicket' ||
     order.kind === 'ConfirmFenced' ||
     order.kind === 'ConfirmRole' ||
@@ -1363,41 +1377,37 @@ export function isPerishable(order: Order): boolean {
     order.kind === 'FenceAtOnce'
 }
 
-/** spec/cluster/messages.mu:388 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '388:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster/messages.mu:389 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** spec/cluster/messages.mu:390 */
-export function mappingOf(cluster: Cluster): Seating {
-  return Seating$({ nodes: cluster.cib.nodes, hosts: cluster.hosts })
+export function mappingOf(cluster: Cluster): NodeMapping {
+  return NodeMapping$({ nodes: cluster.cib.nodes, hosts: cluster.hosts })
 }
 
-/** spec/cluster/messages.mu:391 */
-export function withMapping(cluster: Cluster, now: Seating): Cluster {
+export function withMapping(cluster: Cluster, now: NodeMapping): Cluster {
   return alter(cluster, { hosts: now.hosts, cib: alter(cluster.cib, { nodes: now.nodes }) })
 }
 
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:395) */
-export function precedes(one: Place, other: Place): boolean {
+/** The order of sequence numbers: by ring id, then by index. */
+export function precedes(one: SequenceNumber, other: SequenceNumber): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** A boolean as the value of an attribute. (spec/cluster/messages.mu:401) */
+/** A boolean as the value of an attribute. */
 export function booleanValue(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:405) */
+/** Adds the transient attributes to the nodes of a CIB. */
 export function withTransientAttributes(
   given2: Cluster,
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -1417,3 +1427,39 @@ export function withTransientAttributes(
   }
   return cluster
 }
+
+// The serialised names, for programs that import them.
+export type Place = SequenceNumber
+export const PlaceShape = SequenceNumberShape
+export type Report = MemberStatus
+export const ReportShape = MemberStatusShape
+export type Order = ClusterRequest
+export const OrderShape = ClusterRequestShape
+export type CibWord = ControllerMessage
+export const CibWordShape = ControllerMessageShape
+export type Run = RunAgent
+export const RunShape = RunAgentShape
+export type Ended = AgentExited
+export const EndedShape = AgentExitedShape
+export type Settles = SettlingRequested
+export const SettlesShape = SettlingRequestedShape
+export type Ask = SubmitRequest
+export const AskShape = SubmitRequestShape
+export type Answer = RequestAnswered
+export const AnswerShape = RequestAnsweredShape
+export type Obey = ApplyRequest
+export const ObeyShape = ApplyRequestShape
+export type TicketsAre = TicketsChanged
+export const TicketsAreShape = TicketsChangedShape
+export type AttributesAre = AttributesChanged
+export const AttributesAreShape = AttributesChangedShape
+export type Expecting = SatellitesExpected
+export const ExpectingShape = SatellitesExpectedShape
+export type Directed = CommandSatellite
+export const DirectedShape = CommandSatelliteShape
+export type AllKnowSatellites = SatellitesSupported
+export const AllKnowSatellitesShape = SatellitesSupportedShape
+export type RemoteRan = RemoteResult
+export const RemoteRanShape = RemoteResultShape
+export type RemoteRetires = RemoteShutdownRequested
+export const RemoteRetiresShape = RemoteShutdownRequestedShape

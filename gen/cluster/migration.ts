@@ -30,9 +30,9 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { isActionEntry, lastAction, mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Job,
-  type Own,
+  type NodeHistory,
   awaitsReload,
   historyOf,
   isObsolete,
@@ -47,8 +47,8 @@ import {
 import { withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import {
-  type Deed,
   type Step,
+  type StepCommand,
   hostOf,
   jobOf,
   probedResource,
@@ -58,7 +58,7 @@ import {
 } from '../cluster/steps.ts'
 import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
 import { monitorKey } from '../policy/actions/actions.ts'
-import type { Cib, History, Outcome, ResourceEntry } from '../policy/cib.ts'
+import type { Cib, History, OpHistoryEntry, ResourceEntry } from '../policy/cib.ts'
 import { waitsTransitively } from '../policy/graph/synapses.ts'
 import {
   exitNotRunning,
@@ -73,9 +73,9 @@ import {
   taskStop,
 } from '../policy/ocf.ts'
 import type { Transition } from '../policy/scheduler.ts'
-import { type Work_, activeNodeOf } from '../policy/state.ts'
+import { type SchedulerState, activeNodeOf } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
-import { type Block, type Rule, type Value, boolValue } from '../policy/values.ts'
+import { type NameValueSet, type Rule, type Value, boolValue } from '../policy/values.ts'
 
 /**
  * Live migration. `migrate_to` is the only action that activates a resource on a node other than the one that runs the action. After
@@ -94,10 +94,7 @@ import { type Block, type Rule, type Value, boolValue } from '../policy/values.t
 const file = 'spec/cluster/migration.mu'
 const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
-/**
- * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:316)
- */
+/** The node names of a migration's source and target, as histories record them. */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
 export const RouteShape: RecordShape = {
@@ -107,22 +104,18 @@ export const RouteShape: RecordShape = {
   fields: [{ name: 'source', shape: { kind: 'text' } }, { name: 'target', shape: { kind: 'text' } }],
 }
 
-const Fences$ = maker<Deed>('kind', 'host', 'action')
-const Runs$ = maker<Deed>('kind', 'host', 'job')
+const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
+const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:30 */
-export function allows(blocks: List<Block>): boolean {
+export function allows(blocks: List<NameValueSet>): boolean {
   return blocks.items.some(b => boolValue(b.values, 'allow-migrate', false))
 }
 
-/**
- * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
- * (spec/cluster/migration.mu:33)
- */
+/** The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults. */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
   if (!all && !cib.resources.items.some(r => allows(r.meta))) {
@@ -136,7 +129,6 @@ export function migratable(cib: Cib): SortedSet<string> {
   )
 }
 
-/** spec/cluster/migration.mu:43 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -146,33 +138,27 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
   return false
 }
 
-/**
- * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
- * (spec/cluster/migration.mu:49)
- */
+/** Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph. */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
 }
 
-/**
- * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
- * (spec/cluster/migration.mu:52)
- */
-export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
+/** Whether there is an unclean node that this transition does not fence. It may still be migrating a resource. */
+export function hasUnfenced(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
       h => itemAt(work.hosts, h, '55:7').unclean &&
-        !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
+        !steps.values.some(s => same(s.deed, FenceNode$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
 
 /**
  * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
- * successors are dropped instead. (spec/cluster/migration.mu:59)
+ * successors are dropped instead.
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   doubted: SortedSet<string>,
 ): SortedMap<number, Step> {
   if (size(doubted) === 0) {
@@ -209,7 +195,7 @@ export function withReprobes(
           steps,
           id3,
           Step$({
-            deed: Runs$({ kind: 'Runs', host: h, job: probe }),
+            deed: RunOperation$({ kind: 'Runs', host: h, job: probe }),
             action: -1,
             after: union(fencing, keysOf(ahead)),
             begun: false,
@@ -229,8 +215,8 @@ export function withReprobes(
   return steps
 }
 
-/** Whether the last action was a probe that failed with the same result. (spec/cluster/migration.mu:99) */
-export function repeatsFailedProbe(previous: Outcome | null, ending: Ending): boolean {
+/** Whether the last action was a probe that failed with the same result. */
+export function repeatsFailedProbe(previous: OpHistoryEntry | null, ending: AgentResult): boolean {
   if (previous !== null) return previous.task === taskMonitor &&
     showsFailure(previous) &&
     previous.status === ending.status &&
@@ -240,9 +226,8 @@ export function repeatsFailedProbe(previous: Outcome | null, ending: Ending): bo
 
 /**
  * Adds an `expect` step before each `migrate_to`. It has the action, and therefore the parameters, of the `migrate_from`.
- * (spec/cluster/migration.mu:105)
  */
-export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+export function withTargetsPrepared(given2: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
   let id: number = int((last(keysOf(given2)) ?? 0) + 1, '107:12')
   const arriving = mapOf<number | null, Step>(
@@ -262,7 +247,7 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
           steps,
           id,
           alter(arrival, {
-            deed: Runs$({ kind: 'Runs', host: h, job: alter(job, { task: taskExpect }) }),
+            deed: RunOperation$({ kind: 'Runs', host: h, job: alter(job, { task: taskExpect }) }),
             after: s2.after,
           }),
         )
@@ -276,11 +261,11 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
 
 /**
  * Makes the stop on the target of an interrupted migration wait for fencing. The resource could otherwise arrive after that stop, when
- * the target has dropped its record. (spec/cluster/migration.mu:124)
+ * the target has dropped its record.
  */
 export function withTargetsStoppedLast(
   steps: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   doubted: SortedSet<string>,
 ): SortedMap<number, Step> {
   const fencing = setOf<number>(
@@ -305,7 +290,6 @@ export function withTargetsStoppedLast(
   )
 }
 
-/** spec/cluster/migration.mu:138 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -321,9 +305,9 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:148)
+ * neither a history nor a first probe is excluded from resource discovery.
  */
-export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
+export function seemsInactive(work: SchedulerState, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
   if (!itemAt(work.hosts, host, '149:10').online || itemAt(work.hosts, host, '149:37').unclean) {
     return false
   }
@@ -334,9 +318,8 @@ export function seemsInactive(work: Work_, host: number, probe: Job, ahead: Sort
 /**
  * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
  * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
- * (spec/cluster/migration.mu:156)
  */
-export function isArriving(work: Work_, host: number, probe: Job): boolean {
+export function isArriving(work: SchedulerState, host: number, probe: Job): boolean {
   return work.resources.items.some(
     r => r.name === probe.name && (!r.unique || r.number === probe.number) && r.place === host && r.migration !== null
   )
@@ -345,7 +328,6 @@ export function isArriving(work: Work_, host: number, probe: Job): boolean {
 /**
  * The steps that continue a migration after one of its halves has succeeded: `migrate_from`, and then the stop on the source. They run even
  * after an abort, which must not leave the resource paused. Until that stop, the scheduler would neither migrate nor reload it.
- * (spec/cluster/migration.mu:165)
  */
 export function continuations(steps: SortedMap<number, Step>, job: Job, source: number | null): SortedSet<number> {
   return job.task === taskMigrateTo
@@ -353,7 +335,6 @@ export function continuations(steps: SortedMap<number, Step>, job: Job, source: 
     : setOf<number>(pairs(steps).filter(([id, s]) => stopsOn(s, job, source)).map(([id, s]) => id))
 }
 
-/** spec/cluster/migration.mu:167 */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(([id, s]) => taskOf(s) === taskMigrateFrom && concerns(s, setOf<string>([job.name]))).map(
@@ -362,7 +343,6 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
   )
 }
 
-/** spec/cluster/migration.mu:169 */
 export function stopsOn(step: Step, job: Job, host: number | null): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -375,9 +355,8 @@ export function stopsOn(step: Step, job: Job, host: number | null): boolean {
 /**
  * Whether a step stops a resource on the source of a migration that an earlier transition has completed. The scheduler neither reloads
  * nor migrates the resource in that graph, so another one has to follow. `MigrationReloadsAborted` checks that.
- * (spec/cluster/migration.mu:176)
  */
-export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
+export function endsDanglingMigration(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   return steps.values.some(
     s => taskOf(s) === taskStop && s.action >= 0 && itemAt(work.actions, s.action, '177:69').aborts
   )
@@ -385,9 +364,8 @@ export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work
 
 /**
  * The same if the source is fenced, or if a stop ends a failed migration. The scheduler may count that as two instances of a clone.
- * (spec/cluster/migration.mu:180)
  */
-export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
+export function endsBrokenMigration(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   return steps.values.some(
     s => given(
       s.deed,
@@ -407,7 +385,7 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_)
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
  * Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:194)
+ * record migrations, so nothing migrates in a cluster that has any.
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -430,7 +408,6 @@ export function withSafeMigrations(cib: Cib): Cib {
 
 /**
  * The scheduler would migrate a promoted instance without waiting for its demotion. Pacemaker supports no such migration either.
- * (spec/cluster/migration.mu:206)
  */
 export function withoutPromotableMigrations(cib: Cib): Cib {
   const names = migratable(cib)
@@ -443,7 +420,6 @@ export function withoutPromotableMigrations(cib: Cib): Cib {
   return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
 }
 
-/** spec/cluster/migration.mu:215 */
 export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
   return entry.sort === 'Clone' &&
     concat(entry.meta, cib.resourceDefaults).items.some(b => boolValue(b.values, 'promotable', false))
@@ -451,13 +427,13 @@ export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
 
 /**
  * A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
- * in doubt therefore count as stops. (spec/cluster/migration.mu:220)
+ * in doubt therefore count as stops.
  */
 export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
   const names = migratable(cib2)
   for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
-    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '223:29'))
+    let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, n, '223:29'))
     for (const i2 of indices(own.histories).items.filter(
       i => has(names, itemAt(own.histories, i, '227:13').name) &&
         itemAt(own.histories, i, '227:60').outcomes.items.some(o => o.latest)
@@ -467,7 +443,7 @@ export function withReprobesAsStops(cib: Cib): Cib {
           own.histories,
           i2,
           alter(itemAt(own.histories, i2, '229:7'), {
-            outcomes: new List<Outcome>(
+            outcomes: new List<OpHistoryEntry>(
               itemAt(own.histories, i2, '233:18').outcomes.items.map(
                 o2 => isActionEntry(o2) &&
                   o2.task === taskMonitor &&
@@ -493,7 +469,6 @@ export function withReprobesAsStops(cib: Cib): Cib {
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:243)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
@@ -504,7 +479,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
         own.histories.items.map(
           h2 => hasOldRoute(h2, cib2)
             ? alter(h2, {
-                outcomes: new List<Outcome>(
+                outcomes: new List<OpHistoryEntry>(
                   h2.outcomes.items.map(o => o.latest ? alter(o, { source: null, target: null }) : o),
                 ),
               })
@@ -524,7 +499,6 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:259 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -537,7 +511,6 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:267 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
   if (o !== null) return o.task === taskMigrateTo || o.task === taskMigrateFrom && showsFailure(o)
@@ -546,7 +519,6 @@ export function endsInMigration(history: History): boolean {
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:273)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -569,7 +541,6 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:289)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
@@ -581,10 +552,7 @@ export function deadlockedMigrations(transition: Transition): SortedSet<string> 
   )
 }
 
-/**
- * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:299)
- */
+/** Runs the scheduler. A resource whose migration could never begin moves by stop and start instead. */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = $delegated('cluster/steps.runScheduler', runScheduler, cib)
   const barred = deadlockedMigrations(transition)
@@ -593,23 +561,22 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
     : $delegated('cluster/steps.runScheduler', runScheduler, withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:305 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
-  const never2 = Block$({
+  const never2 = NameValueSet$({
     rule: Known$({ kind: 'Known', holds: true }),
     values: mapOf<string, Value>([['allow-migrate', alter(valueOne, { text: 'false', truth: false })]]),
   })
   return alter(cib, {
     resources: new List<ResourceEntry>(
       cib.resources.items.map(
-        r => has(barred, r.name) ? alter(r, { meta: concat(List.of<Block>(never2), r.meta) }) : r
+        r => has(barred, r.name) ? alter(r, { meta: concat(List.of<NameValueSet>(never2), r.meta) }) : r
       ),
     ),
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:319) */
-export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
+/** The route of each `migrate_to` and `migrate_from` step. */
+export function routesOf(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), taskMigrateTo, taskMigrateFrom)).map(
       ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '321:23').resource ?? 0)] as const
@@ -617,8 +584,7 @@ export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap
   )
 }
 
-/** spec/cluster/migration.mu:325 */
-export function routeOf(work: Work_, r: number): Route {
+export function routeOf(work: SchedulerState, r: number): Route {
   return Route$({
     source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '327:13').name,
     target: itemAt(work.hosts, itemAt(work.resources, r, '328:24').place ?? 0, '328:13').name,
@@ -627,15 +593,14 @@ export function routeOf(work: Work_, r: number): Route {
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:332)
  */
-export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
+export function withMigrationRoute(own: NodeHistory, job: Job, route: Route, cib: Cib): NodeHistory {
   const source = first(
-    new List<Own>(cib.nodes.items.filter(n => n.name === route.source).map(n => nodeHistoryOf(n))),
+    new List<NodeHistory>(cib.nodes.items.filter(n => n.name === route.source).map(n => nodeHistoryOf(n))),
   ) ??
     own
   const old = historyOf(source, job)
-  const outcomes = new List<Outcome>(
+  const outcomes = new List<OpHistoryEntry>(
     outcomesOf(own, job).items.map(
       o => o.status === statusPending ? alter(o, { source: route.source, target: route.target }) : o
     ),

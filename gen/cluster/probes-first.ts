@@ -5,11 +5,11 @@ import { partialOps } from '../../src/core/partial.ts'
 import { type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { isActionEntry, showsFailure } from '../cluster/history-entries.ts'
 import { type Job, isProbe, nodeHistoryOf, outcomesOf } from '../cluster/outcomes.ts'
-import { type Deed, type Step, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
+import { type Step, type StepCommand, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { isUrgent, withoutTicket } from '../cluster/ticket-loss.ts'
 import type { Cib } from '../policy/cib.ts'
 import { statusDone, taskMonitor, taskStart } from '../policy/ocf.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 
 /**
  * Nothing acts on a resource's unknown state before its probe has answered.
@@ -24,17 +24,17 @@ import type { Work_ } from '../policy/state.ts'
 const file = 'spec/cluster/probes-first.mu'
 const { itemAt } = partialOps(file)
 
-const Passes$ = maker<Deed>('kind')
+const PseudoAction$ = maker<StepCommand>('kind')
 
 /**
  * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
  * is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
  * Probes that follow an unfencing are waited for only if one is `likelyActive`, and while `unfencingWorks`, since it may fail for ever.
- * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:20)
+ * `promotingAfterProbes` still covers them.
  */
 export function probesFirst(
   steps: SortedMap<number, Step>,
-  work: Work_,
+  work: SchedulerState,
   likelyActive: boolean,
   unfencingWorks: boolean,
 ): SortedMap<number, Step> {
@@ -67,7 +67,6 @@ export function probesFirst(
 /**
  * Skips the probes whose answer is in the history. If the scheduler matches the members of a cloned group on one node to different
  * instances, it asks for such a probe in every graph, and the rest of the graph would never run.
- * (spec/cluster/probes-first.mu:37)
  */
 export function withoutAnsweredProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return mapValues(
@@ -76,20 +75,18 @@ export function withoutAnsweredProbes(steps: SortedMap<number, Step>, cib: Cib):
       s.deed,
       it =>
         it.kind === 'Runs' && (isProbe(it.job) && isAnswered(it.job, it.host, cib))
-          ? alter(s, { deed: Passes$({ kind: 'Passes' }) })
+          ? alter(s, { deed: PseudoAction$({ kind: 'Passes' }) })
           : s,
     ),
   )
 }
 
-/** spec/cluster/probes-first.mu:45 */
 export function isAnswered(probe: Job, host: number, cib: Cib): boolean {
   return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, host, '46:40')), probe).items.some(
     o => isActionEntry(o) && o.task === taskMonitor && o.status === statusDone && !showsFailure(o)
   )
 }
 
-/** spec/cluster/probes-first.mu:49 */
 export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet<number> {
   const names = withoutTicket(cib)
   return setOf<number>(
@@ -99,7 +96,6 @@ export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet
   )
 }
 
-/** spec/cluster/probes-first.mu:54 */
 export function onlyStarts(steps: SortedMap<number, Step>): boolean {
   return steps.values.every(s => among<string>(taskOf(s), '', taskMonitor, taskStart))
 }

@@ -21,7 +21,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { isProbe } from '../cluster/outcomes.ts'
-import { type Deed, DeedShape, type Step } from '../cluster/steps.ts'
+import { type Step, type StepCommand, StepCommandShape } from '../cluster/steps.ts'
 import { taskStart } from '../policy/ocf.ts'
 
 /**
@@ -38,11 +38,11 @@ const { int } = partialOps(file)
  * - `followers`: for each step, the steps that wait for it.
  * - `flying`: the operations in flight, with the ids of their steps.
  * - `load`: for each host, how many of those count towards its window, the controller's limit on probes and starts in flight per node.
- * - `fences`, `releases`: the fencing steps and the shutdown steps. (spec/cluster/progress.mu:14)
+ * - `fences`, `releases`: the fencing steps and the shutdown steps.
  */
 export type StepIndex = Rec & {
   readonly followers: SortedMap<number, SortedSet<number>>
-  readonly flying: SortedMap<Deed, SortedSet<number>>
+  readonly flying: SortedMap<StepCommand, SortedSet<number>>
   readonly load: SortedMap<number, number>
   readonly fences: SortedSet<number>
   readonly releases: SortedSet<number>
@@ -54,7 +54,7 @@ export const StepIndexShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'followers', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'set', of: { kind: 'int' } } } },
-    { name: 'flying', shape: { kind: 'map', key: DeedShape, of: { kind: 'set', of: { kind: 'int' } } } },
+    { name: 'flying', shape: { kind: 'map', key: StepCommandShape, of: { kind: 'set', of: { kind: 'int' } } } },
     { name: 'load', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
     { name: 'fences', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'releases', shape: { kind: 'set', of: { kind: 'int' } } },
@@ -65,13 +65,12 @@ const StepIndex$ = maker<StepIndex>('followers', 'flying', 'load', 'fences', 're
 
 export const noSteps: StepIndex = StepIndex$({
   followers: emptyMap<number, SortedSet<number>>(),
-  flying: emptyMap<Deed, SortedSet<number>>(),
+  flying: emptyMap<StepCommand, SortedSet<number>>(),
   load: emptyMap<number, number>(),
   fences: emptySet<number>(),
   releases: emptySet<number>(),
 })
 
-/** spec/cluster/progress.mu:23 */
 export function indexOf(steps: SortedMap<number, Step>): StepIndex {
   let followers: SortedMap<number, List<number>> = emptyMap<number, List<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -83,7 +82,7 @@ export function indexOf(steps: SortedMap<number, Step>): StepIndex {
   }
   let index: StepIndex = StepIndex$({
     followers: mapValues(followers, all => toSet(all)),
-    flying: emptyMap<Deed, SortedSet<number>>(),
+    flying: emptyMap<StepCommand, SortedSet<number>>(),
     load: emptyMap<number, number>(),
     fences: setOf<number>(pairs(steps).filter(([id2, s2]) => s2.deed.kind === 'Fences').map(([id2, s2]) => id2)),
     releases: setOf<number>(pairs(steps).filter(([id3, s3]) => s3.deed.kind === 'Releases').map(([id3, s3]) => id3)),
@@ -98,9 +97,8 @@ export function indexOf(steps: SortedMap<number, Step>): StepIndex {
 
 /**
  * The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
- * (spec/cluster/progress.mu:44)
  */
-export function windowOf(command: Deed): number | null {
+export function windowOf(command: StepCommand): number | null {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (isProbe(job) || job.task === taskStart) {
@@ -112,10 +110,9 @@ export function windowOf(command: Deed): number | null {
   }
 }
 
-/** spec/cluster/progress.mu:49 */
 export function withLoadChanged(
   load: SortedMap<number, number>,
-  command: Deed,
+  command: StepCommand,
   more: number,
 ): SortedMap<number, number> {
   if (windowOf(command) === null) {
@@ -126,8 +123,8 @@ export function withLoadChanged(
   return now === 0 ? dropKeys(load, setOf<number>([host])) : merge(load, mapOf<number, number>([[host, now]]))
 }
 
-/** The index after a step has begun. (spec/cluster/progress.mu:57) */
-export function withBegun(index: StepIndex, id: number, command: Deed): StepIndex {
+/** The index after a step has begun. */
+export function withBegun(index: StepIndex, id: number, command: StepCommand): StepIndex {
   let index2: StepIndex = index
   if (command.kind === 'Runs') {
     index2 = alter(index2, {
@@ -142,15 +139,15 @@ export function withBegun(index: StepIndex, id: number, command: Deed): StepInde
   return index2
 }
 
-/** The index after a step has finished. (spec/cluster/progress.mu:65) */
+/** The index after a step has finished. */
 export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex {
   const command = step.deed
   const others = without(get(index.flying, command) ?? emptySet<number>(), setOf<number>([id]))
   return StepIndex$({
     followers: dropKeys(index.followers, setOf<number>([id])),
     flying: size(others) === 0
-      ? dropKeys(index.flying, setOf<Deed>([command]))
-      : merge(index.flying, mapOf<Deed, SortedSet<number>>([[command, others]])),
+      ? dropKeys(index.flying, setOf<StepCommand>([command]))
+      : merge(index.flying, mapOf<StepCommand, SortedSet<number>>([[command, others]])),
     load: step.begun ? withLoadChanged(index.load, command, -1) : index.load,
     fences: without(index.fences, setOf<number>([id])),
     releases: without(index.releases, setOf<number>([id])),

@@ -19,8 +19,8 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { afterCleanup } from '../cluster/cleanup.ts'
 import {
-  type Noticed,
-  NoticedShape,
+  type HintSupplied,
+  HintSuppliedShape,
   type PromisesChanged,
   PromisesChangedShape,
   type SettlingOrdered,
@@ -46,8 +46,8 @@ import {
 import {
   type Job,
   JobShape,
-  type Own,
-  OwnShape,
+  type NodeHistory,
+  NodeHistoryShape,
   emptyHistory,
   mustRecord,
   withAgentResult,
@@ -61,21 +61,22 @@ import {
 } from '../cluster/outcomes.ts'
 import { activeIn } from '../cluster/peers.ts'
 import {
-  type Account,
-  type Direct,
-  DirectShape,
-  type Enquire,
-  EnquireShape,
-  type Render,
-  RenderShape,
+  type RemoteCommand,
+  RemoteCommandShape,
+  type RemoteReport,
+  type RemoteSession,
+  RemoteSessionShape,
+  type RequestState,
+  RequestStateShape,
   type RestartsPromised,
   RestartsPromisedShape,
+  type SendReport,
+  SendReportShape,
   type SettleStop,
   SettleStopShape,
-  type Tenure,
-  TenureShape,
 } from '../cluster/remote-messages.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import { $hashes } from '../hashes.ts'
 import type { History } from '../policy/cib.ts'
 import { type Attached, AttachedShape, type Detached, DetachedShape } from '../satellite/satellite.ts'
 
@@ -92,28 +93,29 @@ import { type Attached, AttachedShape, type Detached, DetachedShape } from '../s
 
 const file = 'spec/cluster/remote-executor.mu'
 
-/**
- * From the runtime: shut down, once the cluster has moved the resources away.
- * (spec/cluster/remote-executor.mu:22)
- */
-export type Resign = Rec & { readonly kind: 'Resign' }
+/** From the runtime: shut down, once the cluster has moved the resources away. */
+export type ShutDownSatellite = Rec & { readonly kind: 'Resign' }
 
-/** To the runtime, at startup. It answers with `Inherited`. (spec/cluster/remote-executor.mu:24) */
+/** To the runtime, at startup. It answers with `Inherited`. */
 export type RemoteStarted = Rec & { readonly kind: 'RemoteStarted' }
 
-/**
- * To the runtime, before `Execute`: the agent's parameters for an operation.
- * (spec/cluster/remote-executor.mu:26)
- */
-export type Supplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
+/** To the runtime, before `Execute`: the agent's parameters for an operation. */
+export type ParametersSupplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
 
-export const ResignShape: RecordShape = { kind: 'record', name: 'Resign', tag: true, fields: [] }
+export const ShutDownSatelliteShape: RecordShape = {
+  kind: 'record',
+  name: 'Resign',
+  source: 'ShutDownSatellite',
+  tag: true,
+  fields: [],
+}
 
 export const RemoteStartedShape: RecordShape = { kind: 'record', name: 'RemoteStarted', tag: true, fields: [] }
 
-export const SuppliedShape: RecordShape = {
+export const ParametersSuppliedShape: RecordShape = {
   kind: 'record',
   name: 'Supplied',
+  source: 'ParametersSupplied',
   tag: true,
   fields: [{ name: 'job', shape: JobShape }, { name: 'call', shape: { kind: 'text' } }],
 }
@@ -123,20 +125,19 @@ const escalation$ = maker<Named>('kind')
 const RemoteStarted$ = maker<RemoteStarted>('kind')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
 const RestartsPromised$ = maker<RestartsPromised>('kind', 'session', 'stops')
-const WholeState$ = maker<Account>('kind', 'own')
-const Supplied$ = maker<Supplied>('kind', 'job', 'call')
-const Noticed$ = maker<Noticed>('kind', 'job', 'notice')
+const WholeState$ = maker<RemoteReport>('kind', 'own')
+const ParametersSupplied$ = maker<ParametersSupplied>('kind', 'job', 'call')
+const HintSupplied$ = maker<HintSupplied>('kind', 'job', 'notice')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
 const FencedAlive$ = maker<FencedAlive>('kind')
 const SettlingOrdered$ = maker<SettlingOrdered>('kind', 'job', 'notice')
-const JobResult$ = maker<Account>('kind', 'job', 'ending')
-const ShutdownWanted$ = maker<Account>('kind')
-const Render$ = maker<Render>('kind', 'tenure', 'account')
+const JobResult$ = maker<RemoteReport>('kind', 'job', 'ending')
+const ShutdownWanted$ = maker<RemoteReport>('kind')
+const SendReport$ = maker<SendReport>('kind', 'tenure', 'account')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 
-/** spec/cluster/remote-executor.mu:28 */
-export function isLater(one: Tenure, other: Tenure | null): boolean {
+export function isLater(one: RemoteSession, other: RemoteSession | null): boolean {
   if (other !== null) return same(one.ring, other.ring) ? one.serial > other.serial : one.ring.seq > other.ring.seq
   return true
 }
@@ -155,19 +156,19 @@ export interface RemoteExecutorState {
   /** For each resource, the revision at which its parameters last changed, as of the last `RequestState`. */
   readonly definitions: SortedMap<string, Revision>
   /** The current parent. */
-  readonly master: NodeId | null
+  /** currentParent */ readonly master: NodeId | null
   /** The latest session with that parent. */
-  readonly tenure: Tenure | null
+  /** session */ readonly tenure: RemoteSession | null
   /** That session is still valid. */
-  readonly holds: boolean
+  /** sessionValid */ readonly holds: boolean
   /** This satellite's resource history. */
-  readonly own: Own
+  readonly own: NodeHistory
   /** `start-failure-is-fatal`, as of the last `BeginJob`. */
   readonly fatal: boolean
   /** The `promised` of its `Executor`. */
   readonly promisedStops: SortedSet<Job>
   /** The satellite has asked to shut down. */
-  readonly resigning: boolean
+  /** shuttingDown */ readonly resigning: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -219,11 +220,11 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .with('Attached', () => (x, { body }) => onAttached(x, body as Attached))
     .with('Detached', () => x => onDetached(x))
     .with('Enquire', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
-      .with('Working', () => (x, { body, from }) => onEnquire(x, body as Enquire, from))
+      .with('Working', () => (x, { body, from }) => onRequestState(x, body as RequestState, from))
       .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
     .with('Direct', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
-      .with('Working', () => (x, { body, from }) => onDirect(x, body as Direct, from))
+      .with('Working', () => (x, { body, from }) => onRemoteCommand(x, body as RemoteCommand, from))
       .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
     .with('PromisesChanged', () => (x, { body }) => onPromisesChanged(x, body as PromisesChanged))
@@ -233,7 +234,7 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
       .exhaustive())
     .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('Resign', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
-      .with('Working', () => x => onResign(x))
+      .with('Working', () => x => onShutDownSatellite(x))
       .with('Dismissed', () => ignoring('the daemon is already exiting'))
       .exhaustive())
     .with('parting', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
@@ -247,7 +248,6 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-executor.mu:65 */
 function onStart(x: RemoteExecutorWork): void {
   x.emit(RemoteStarted$({ kind: 'RemoteStarted' }))
 }
@@ -255,7 +255,6 @@ function onStart(x: RemoteExecutorWork): void {
 /**
  * Probes every resource that the previous daemon may have left active. The scheduler would probe only configured resources, with
  * their current parameters. Those that are found have their parameters compared.
- * (spec/cluster/remote-executor.mu:68)
  */
 function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   const { state } = x
@@ -265,7 +264,6 @@ function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:75 */
 function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   const { state } = x
   state.master = x.wrote(5, parent)
@@ -273,15 +271,13 @@ function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   state.holds = x.wrote(7, false)
 }
 
-/** spec/cluster/remote-executor.mu:82 */
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
   state.master = x.wrote(8, null)
   state.holds = x.wrote(9, false)
 }
 
-/** spec/cluster/remote-executor.mu:87 */
-function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
+function onRequestState(x: RemoteExecutorWork, { tenure: next, defined }: RequestState, peer: NodeId): void {
   const { state } = x
   if (!x.asked(10, state.master === peer)) return x.refuse(10) // the peer is not the current parent
   if (!x.asked(11, isLater(next, state.tenure))) return x.refuse(11) // the request is from an earlier session
@@ -298,17 +294,20 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:108 */
-function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
+function onRemoteCommand(
+  x: RemoteExecutorWork,
+  { tenure: theirs, directive, notice, call }: RemoteCommand,
+  peer: NodeId,
+): void {
   const { state } = x
   if (!x.asked(17, isCurrent(x, theirs, peer))) return x.refuse(17) // the command is not from the current session
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
     state.fatal = x.wrote(18, now)
     state.own = x.wrote(19, withPendingOperation(state.own, job))
-    x.emit(Supplied$({ kind: 'Supplied', job, call }))
+    x.emit(ParametersSupplied$({ kind: 'Supplied', job, call }))
     if (notice !== null) {
-      x.emit(Noticed$({ kind: 'Noticed', job, notice }))
+      x.emit(HintSupplied$({ kind: 'Noticed', job, notice }))
     } else {
       x.ignore('the operation is not a stop')
     }
@@ -336,7 +335,6 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
   }
 }
 
-/** spec/cluster/remote-executor.mu:136 */
 function onPromisesChanged(x: RemoteExecutorWork, { stops }: PromisesChanged): void {
   const { self, state } = x
   state.promisedStops = x.wrote(26, stops)
@@ -348,13 +346,11 @@ function onPromisesChanged(x: RemoteExecutorWork, { stops }: PromisesChanged): v
   } else {}
 }
 
-/** spec/cluster/remote-executor.mu:141 */
 function onSettleStop(x: RemoteExecutorWork, { session: theirs, job, notice }: SettleStop, peer: NodeId): void {
   if (!x.asked(29, isCurrent(x, theirs, peer))) return x.refuse(29) // the command is not from the current session
   x.emit(SettlingOrdered$({ kind: 'SettlingOrdered', job, notice }))
 }
 
-/** spec/cluster/remote-executor.mu:147 */
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
@@ -363,8 +359,7 @@ function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-/** spec/cluster/remote-executor.mu:155 */
-function onResign(x: RemoteExecutorWork): void {
+function onShutDownSatellite(x: RemoteExecutorWork): void {
   const { config, state } = x
   state.resigning = x.wrote(32, true)
   state.own = x.wrote(33, withTransientValue(state.own, 'shutdown', booleanValue(true)))
@@ -373,7 +368,6 @@ function onResign(x: RemoteExecutorWork): void {
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:162 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
   if (x.asked(34, state.holds || size(activeIn(state.own)) !== 0)) {
@@ -383,29 +377,27 @@ function onParting(x: RemoteExecutorWork): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:165 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
 
-/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:100) */
-function sendReport(x: RemoteExecutorWork, report: Account): void {
+/** Sends a report to the parent, if there is a valid session. */
+function sendReport(x: RemoteExecutorWork, report: RemoteReport): void {
   const { self, state } = x
   if (!x.asked(0, state.tenure !== null)) return // the next session begins with a full report
   const t = state.tenure
   if (t !== null) {
     if (!x.asked(1, state.holds)) return // the next session begins with a full report
-    x.send(Render$({ kind: 'Render', tenure: t, account: report }), state.master ?? self)
+    x.send(SendReport$({ kind: 'Render', tenure: t, account: report }), state.master ?? self)
   } else {}
 }
 
-/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:169) */
+/** Exits without a clean shutdown. */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:173 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
   x.become(2, 'Dismissed')
@@ -415,8 +407,7 @@ function leave(x: RemoteExecutorWork): void {
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster/remote-executor.mu:105 */
-function isCurrent({ state }: RemoteExecutorReading, theirs: Tenure, peer: NodeId): boolean {
+function isCurrent({ state }: RemoteExecutorReading, theirs: RemoteSession, peer: NodeId): boolean {
   return state.holds && state.master === peer && same(state.tenure, theirs)
 }
 
@@ -473,37 +464,36 @@ const sites: readonly Site[] = [
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
   state: [
     { name: 'definitions', shape: { kind: 'map', key: { kind: 'text' }, of: RevisionShape }, durable: true },
-    { name: 'master', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
-    { name: 'tenure', shape: { kind: 'option', of: TenureShape }, durable: false },
-    { name: 'holds', shape: { kind: 'bool' }, durable: false },
-    { name: 'own', shape: OwnShape, durable: false },
+    { name: 'master', source: 'currentParent', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
+    { name: 'tenure', source: 'session', shape: { kind: 'option', of: RemoteSessionShape }, durable: false },
+    { name: 'holds', source: 'sessionValid', shape: { kind: 'bool' }, durable: false },
+    { name: 'own', shape: NodeHistoryShape, durable: false },
     { name: 'fatal', shape: { kind: 'bool' }, durable: false },
     { name: 'promisedStops', shape: { kind: 'set', of: JobShape }, durable: false },
-    { name: 'resigning', shape: { kind: 'bool' }, durable: false },
+    { name: 'resigning', source: 'shuttingDown', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<RemoteExecutorState, Open<RemoteExecutorState>>(before, write),
 }
 
-/** spec/cluster/remote-executor.mu:33 */
 export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, {
-  hears: Inherited | Attached | Detached | PromisesChanged | Finished | Resign,
+  hears: Inherited | Attached | Detached | PromisesChanged | Finished | ShutDownSatellite,
   emits: ShutdownEscalated
     | Drain
     | RemoteStarted
     | Execute
-    | Supplied
-    | Noticed
+    | ParametersSupplied
+    | HintSupplied
     | CancelRecurring
     | FencedAlive
     | SettlingOrdered,
-  messages: Enquire | Direct | SettleStop | Render | RestartsPromised,
+  messages: RequestState | RemoteCommand | SettleStop | SendReport | RestartsPromised,
 }> = {
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: '85781bbb671f60c0bbc8515f1efce314e63f56613851fd7f851ea4eca1b6de9a',
+  hash: $hashes['cluster/remote-executor.RemoteExecutor'],
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,
@@ -511,16 +501,16 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
     { kind: 'record', name: 'parting', tag: true, fields: [] },
     { kind: 'record', name: 'escalation', tag: true, fields: [] },
   ],
-  receives: [EnquireShape, DirectShape, SettleStopShape],
-  hears: [InheritedShape, AttachedShape, DetachedShape, PromisesChangedShape, FinishedShape, ResignShape],
-  sends: [RenderShape, RestartsPromisedShape],
+  receives: [RequestStateShape, RemoteCommandShape, SettleStopShape],
+  hears: [InheritedShape, AttachedShape, DetachedShape, PromisesChangedShape, FinishedShape, ShutDownSatelliteShape],
+  sends: [SendReportShape, RestartsPromisedShape],
   emits: [
     ShutdownEscalatedShape,
     DrainShape,
     RemoteStartedShape,
     ExecuteShape,
-    SuppliedShape,
-    NoticedShape,
+    ParametersSuppliedShape,
+    HintSuppliedShape,
     CancelRecurringShape,
     FencedAliveShape,
     SettlingOrderedShape,
@@ -532,3 +522,9 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Resign = ShutDownSatellite
+export const ResignShape = ShutDownSatelliteShape
+export type Supplied = ParametersSupplied
+export const SuppliedShape = ParametersSuppliedShape

@@ -35,12 +35,13 @@ import { optionsOf } from '../policy/unpack/options.ts'
 const file = 'spec/cluster/roster.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** The nodes of a CIB, and the index among them of each node id. (spec/cluster/roster.mu:11) */
-export type Seating = Rec & { readonly nodes: List<NodeEntry>; readonly hosts: SortedMap<NodeId, number> }
+/** The nodes of a CIB, and the index among them of each node id. */
+export type NodeMapping = Rec & { readonly nodes: List<NodeEntry>; readonly hosts: SortedMap<NodeId, number> }
 
-export const SeatingShape: RecordShape = {
+export const NodeMappingShape: RecordShape = {
   kind: 'record',
   name: 'Seating',
+  source: 'NodeMapping',
   tag: false,
   fields: [
     { name: 'nodes', shape: { kind: 'list', of: NodeEntryShape } },
@@ -49,12 +50,9 @@ export const SeatingShape: RecordShape = {
 }
 
 const Roster$ = maker<Roster>('quorate', 'started', 'names', 'gone', 'active')
-const Seating$ = maker<Seating>('nodes', 'hosts')
+const NodeMapping$ = maker<NodeMapping>('nodes', 'hosts')
 
-/**
- * The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
- * (spec/cluster/roster.mu:14)
- */
+/** The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed. */
 export function rosterOf(
   cib: Cib,
   hosts: SortedMap<NodeId, number>,
@@ -81,10 +79,7 @@ export function rosterOf(
   })
 }
 
-/**
- * Whether a node is online, or would be fenced before all its resources ran elsewhere.
- * (spec/cluster/roster.mu:24)
- */
+/** Whether a node is online, or would be fenced before all its resources ran elsewhere. */
 export function mayRunAny(cib: Cib, host: number): boolean {
   const node = itemAt(cib.nodes, host, '25:14')
   if (isOnline(node)) {
@@ -96,21 +91,17 @@ export function mayRunAny(cib: Cib, host: number): boolean {
 
 /**
  * Whether an absent node is assumed to run no resources: it was fenced, it shut down, or the cluster would not fence it anyway.
- * (spec/cluster/roster.mu:32)
  */
 export function runsNothing(node: NodeEntry, options: Options): boolean {
   return !options.fencing || given(node.peer, it => it !== null ? it.expected === 'down' : !options.startupFencing)
 }
 
-/**
- * Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept.
- * (spec/cluster/roster.mu:40)
- */
+/** Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept. */
 export function withNodesChanged(
-  before2: Seating,
+  before2: NodeMapping,
   added: SortedMap<NodeId, NodeEntry>,
   removed: SortedSet<NodeId>,
-): Seating {
+): NodeMapping {
   const vacated = toSet(valuesOf(keepKeys(before2.hosts, removed)))
   let nodes: List<NodeEntry> = new List<NodeEntry>(
     indices(before2.nodes).items.filter(h => !has(vacated, h)).map(h => itemAt(before2.nodes, h, '42:16')),
@@ -128,5 +119,12 @@ export function withNodesChanged(
     dropKeys(before2.hosts, removed),
     h3 => valueAt(hostByName, itemAt(before2.nodes, h3, '50:30').name, '50:19'),
   )
-  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '51:55'))) })
+  return NodeMapping$({
+    nodes,
+    hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '51:55'))),
+  })
 }
+
+// The serialised names, for programs that import them.
+export type Seating = NodeMapping
+export const SeatingShape = NodeMappingShape

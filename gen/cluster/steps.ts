@@ -32,7 +32,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import { isActionEntry, mayRun, runs, showsFailure } from '../cluster/history-entries.ts'
 import { type Job, JobShape, isProbe, nodeHistoryOf, outcomesOf } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
-import type { Cib, Outcome } from '../policy/cib.ts'
+import type { Cib, OpHistoryEntry } from '../policy/cib.ts'
 import {
   exitNotRunning,
   exitOk,
@@ -51,11 +51,11 @@ import { type Transition, schedule } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
 import {
   type Action,
-  type Key,
-  KeyShape,
+  type ActionKey,
+  ActionKeyShape,
   type Resource,
+  type SchedulerState,
   type Task,
-  type Work_,
   allNamed,
   promoted,
   stopped,
@@ -74,8 +74,8 @@ import { durationValue } from '../policy/values.ts'
 const file = 'spec/cluster/steps.mu'
 const { itemAt, round, valueAt } = partialOps(file)
 
-/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:17) */
-export type Deed =
+/** The action of a step. `host` is a node's index in the CIB. */
+export type StepCommand =
   | Rec & { readonly kind: 'Passes' }
   | Rec & { readonly kind: 'Runs'; readonly host: number; readonly job: Job }
   | Rec & { readonly kind: 'Ends'; readonly host: number; readonly job: Job }
@@ -86,37 +86,57 @@ export type Deed =
 
 /**
  * `action` is the action's index in the transition, or -1 for a probe that the controller added. `after` holds the ids of the steps
- * that must finish first. (spec/cluster/steps.mu:35)
+ * that must finish first.
  */
 export type Step = Rec & {
-  readonly deed: Deed
+  /** command */ readonly deed: StepCommand
   readonly action: number
   readonly after: SortedSet<number>
   readonly begun: boolean
 }
 
-/** Identifies an action independently of its index. (spec/cluster/steps.mu:69) */
+/** Identifies an action independently of its index. */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
-  readonly key: Key
+  readonly key: ActionKey
   readonly host: number | null
 }
 
-/** spec/cluster/steps.mu:162 */
 export type Placed = Rec & { readonly host: number; readonly name: string; readonly number: number | null }
 
-export const DeedShape: EnumShape = {
+export const StepCommandShape: EnumShape = {
   kind: 'enum',
   name: 'Deed',
+  source: 'StepCommand',
   cases: [
-    { name: 'Passes', fields: [] },
-    { name: 'Runs', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'job', shape: JobShape }] },
-    { name: 'Ends', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'job', shape: JobShape }] },
-    { name: 'Forgives', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'name', shape: { kind: 'text' } }] },
-    { name: 'Forgets', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'name', shape: { kind: 'text' } }] },
-    { name: 'Fences', fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'action', shape: { kind: 'text' } }] },
-    { name: 'Releases', fields: [{ name: 'host', shape: { kind: 'int' } }] },
+    { name: 'Passes', source: 'PseudoAction', fields: [] },
+    {
+      name: 'Runs',
+      source: 'RunOperation',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'job', shape: JobShape }],
+    },
+    {
+      name: 'Ends',
+      source: 'CancelOperation',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'job', shape: JobShape }],
+    },
+    {
+      name: 'Forgives',
+      source: 'ClearFailCount',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'name', shape: { kind: 'text' } }],
+    },
+    {
+      name: 'Forgets',
+      source: 'DeleteHistory',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'name', shape: { kind: 'text' } }],
+    },
+    {
+      name: 'Fences',
+      source: 'FenceNode',
+      fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'action', shape: { kind: 'text' } }],
+    },
+    { name: 'Releases', source: 'ShutDownNode', fields: [{ name: 'host', shape: { kind: 'int' } }] },
   ],
 }
 
@@ -125,7 +145,7 @@ export const StepShape: RecordShape = {
   name: 'Step',
   tag: false,
   fields: [
-    { name: 'deed', shape: DeedShape },
+    { name: 'deed', source: 'command', shape: StepCommandShape },
     { name: 'action', shape: { kind: 'int' } },
     { name: 'after', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'begun', shape: { kind: 'bool' } },
@@ -139,7 +159,7 @@ export const IdentityShape: RecordShape = {
   fields: [
     { name: 'name', shape: { kind: 'text' } },
     { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'key', shape: KeyShape },
+    { name: 'key', shape: ActionKeyShape },
     { name: 'host', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
@@ -157,14 +177,14 @@ export const PlacedShape: RecordShape = {
 
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 const Identity$ = maker<Identity>('name', 'number', 'key', 'host')
-const Passes$ = maker<Deed>('kind')
-const Runs$ = maker<Deed>('kind', 'host', 'job')
+const PseudoAction$ = maker<StepCommand>('kind')
+const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const Placed$ = maker<Placed>('host', 'name', 'number')
-const Fences$ = maker<Deed>('kind', 'host', 'action')
-const Releases$ = maker<Deed>('kind', 'host')
-const Forgives$ = maker<Deed>('kind', 'host', 'name')
-const Forgets$ = maker<Deed>('kind', 'host', 'name')
-const Ends$ = maker<Deed>('kind', 'host', 'job')
+const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
+const ShutDownNode$ = maker<StepCommand>('kind', 'host')
+const ClearFailCount$ = maker<StepCommand>('kind', 'host', 'name')
+const DeleteHistory$ = maker<StepCommand>('kind', 'host', 'name')
+const CancelOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const Job$ = maker<Job>(
   'name',
   'number',
@@ -181,12 +201,11 @@ const Job$ = maker<Job>(
 /** The default timeout of an operation, in milliseconds. */
 export const defaultOperationTimeout: number = 20000
 
-/** spec/cluster/steps.mu:37 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn($delegated('cluster/steps.runScheduler', runScheduler, cib))
 }
 
-/** Runs the scheduler. (spec/cluster/steps.mu:40) */
+/** Runs the scheduler. */
 export function runScheduler(cib: Cib): Transition {
   return memoised(
     'cluster/steps.runScheduler',
@@ -197,7 +216,7 @@ export function runScheduler(cib: Cib): Transition {
   )
 }
 
-/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:43) */
+/** The steps of a transition by action index, without those that can never run. */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   const never2 = unrunnableActions(transition)
   return mapOf<number, Step>(
@@ -215,10 +234,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
   )
 }
 
-/**
- * The actions that wait, directly or indirectly, for an action that is not in the graph.
- * (spec/cluster/steps.mu:58)
- */
+/** The actions that wait, directly or indirectly, for an action that is not in the graph. */
 export function unrunnableActions(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
   let more: SortedSet<number> = setOf<number>(
@@ -239,7 +255,7 @@ export function unrunnableActions(transition: Transition): SortedSet<number> {
 
 /**
  * The steps renumbered in the order of their `Identity`, so that execution does not depend on the order in which the scheduler created
- * the actions. (spec/cluster/steps.mu:73)
+ * the actions.
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
@@ -259,8 +275,7 @@ export function canonicalSteps(transition: Transition): SortedMap<number, Step> 
   )
 }
 
-/** spec/cluster/steps.mu:80 */
-export function identityOf(work: Work_, action: Action): Identity {
+export function identityOf(work: SchedulerState, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
     name: itemAt(work.resources, r, '82:20').name,
@@ -274,22 +289,18 @@ export function identityOf(work: Work_, action: Action): Identity {
 /**
  * The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
  * still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
- * (spec/cluster/steps.mu:88)
  */
-export function unabortable(steps: SortedMap<number, Step>, work: Work_): SortedSet<number> {
+export function unabortable(steps: SortedMap<number, Step>, work: SchedulerState): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
       ([id, s]) => id >= 0 &&
-        (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === taskNotify) &&
+        (same(s.deed, PseudoAction$({ kind: 'Passes' })) || taskOf(s) === taskNotify) &&
         itemAt(work.actions, s.action, '94:11').priority === infinity
     ).map(([id, s]) => id),
   )
 }
 
-/**
- * The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
- * (spec/cluster/steps.mu:98)
- */
+/** The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed. */
 export function withHostsRemapped(
   steps: SortedMap<number, Step>,
   moves: SortedMap<number, number>,
@@ -301,7 +312,11 @@ export function withHostsRemapped(
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '102:59'), job }) }))
+          kept = put(
+            kept,
+            id,
+            alter(step, { deed: RunOperation$({ kind: 'Runs', host: valueAt(moves, h, '102:59'), job }) }),
+          )
           break matched
         }
       }
@@ -313,7 +328,6 @@ export function withHostsRemapped(
   return kept
 }
 
-/** spec/cluster/steps.mu:108 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -327,7 +341,6 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:113 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -337,7 +350,6 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:117 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
@@ -345,7 +357,6 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
 /**
  * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
  * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
- * (spec/cluster/steps.mu:121)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -369,7 +380,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
 
 /**
  * Orders each promotion after the demotions of its resource on other nodes. The scheduler, like Pacemaker's, omits that for a cloned group
- * of which only the first members are promoted. (spec/cluster/steps.mu:132)
+ * of which only the first members are promoted.
  */
 export function promotingAfterDemotions(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -405,7 +416,6 @@ export function promotingAfterDemotions(steps: SortedMap<number, Step>): SortedM
   return steps2
 }
 
-/** spec/cluster/steps.mu:141 */
 export function demotesElsewhere(step: Step, name2: string, host: number): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -418,7 +428,6 @@ export function demotesElsewhere(step: Step, name2: string, host: number): boole
 /**
  * The recurring monitors that expect a resource to run where the graph leaves it stopped. After a broken migration, the scheduler may
  * match two instances of an anonymous clone to the same resource on a node, and stop only one of them.
- * (spec/cluster/steps.mu:148)
  */
 export function monitorsOfStopped(steps: SortedMap<number, Step>): SortedSet<number> {
   let stopping: SortedSet<Placed> = emptySet<Placed>()
@@ -447,7 +456,7 @@ export function monitorsOfStopped(steps: SortedMap<number, Step>): SortedSet<num
   )
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:165) */
+/** The resource that a step probes, if it is a probe. */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -461,7 +470,7 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:171) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
@@ -474,7 +483,7 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
   return all
 }
 
-/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:182) */
+/** The steps `some`, and all steps that they wait for directly or indirectly. */
 export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
@@ -491,17 +500,13 @@ export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet
   return all
 }
 
-/**
- * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:195)
- */
+/** The steps `some` and all that they wait for, followed by the notifications that report their completion. */
 export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
   const kept = withPredecessors(steps, some)
   const reports = setOf<number>(pairs(steps).filter(([id, s]) => isPseudoOrPostNotification(s)).map(([id, s]) => id))
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:200 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -510,15 +515,15 @@ export function isPseudoOrPostNotification(step: Step): boolean {
     if (key !== null) return key.moment === 'post'
     return false
   }
-  return same(other, Passes$({ kind: 'Passes' }))
+  return same(other, PseudoAction$({ kind: 'Passes' }))
 }
 
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze` or `demote`. The
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
- * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:211)
+ * on an unfenced node outside the partition, so it is only stopped.
  */
-export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Step> {
   const policy = work.options.policy
   if (work.options.quorate || !(policy === 'Freeze' || policy === 'DemoteAll')) {
     return steps
@@ -545,15 +550,13 @@ export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Wo
   )
 }
 
-/** spec/cluster/steps.mu:231 */
-export function isDoubtful(outcomes: List<Outcome>): boolean {
+export function isDoubtful(outcomes: List<OpHistoryEntry>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
 /**
  * The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
  * stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
- * (spec/cluster/steps.mu:235)
  */
 export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return keepPairs(
@@ -572,7 +575,6 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
 
 /**
  * Whether a stop replaces a failed action whose fail count has been cleared. Until then its `on-fail` may keep the resource stopped.
- * (spec/cluster/steps.mu:247)
  */
 export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): boolean {
   return steps.values.some(
@@ -586,16 +588,14 @@ export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): bo
   )
 }
 
-/** spec/cluster/steps.mu:253 */
-export function hasClearedFailure(entries: List<Outcome>): boolean {
+export function hasClearedFailure(entries: List<OpHistoryEntry>): boolean {
   return entries.items.some(o => isActionEntry(o) && showsFailure(o)) && !entries.items.some(o2 => o2.latest)
 }
 
 /**
  * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped or unpromoted.
- * (spec/cluster/steps.mu:257)
  */
-export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): boolean {
+export function fencesAwayFailure(steps: SortedMap<number, Step>, work: SchedulerState): boolean {
   let names: SortedSet<string> = emptySet<string>()
   for (const s of steps.values) {
     const it = s.deed
@@ -627,7 +627,7 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
   )
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:278) */
+/** For each host, the action of the fencing step that has begun. */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -651,7 +651,6 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:288)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -672,7 +671,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:302)
+ * find a resource to stop.
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -686,34 +685,41 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:310 */
-export function stepCommandOf(work: Work_, action: Action): Deed {
+export function stepCommandOf(work: SchedulerState, action: Action): StepCommand {
   if (action.pseudo) {
-    return Passes$({ kind: 'Passes' })
+    return PseudoAction$({ kind: 'Passes' })
   }
   const h = action.host
-  if (h === null) return Passes$({ kind: 'Passes' })
+  if (h === null) return PseudoAction$({ kind: 'Passes' })
   const r = action.resource
   if (r === null) return action.task === 'Fence'
-    ? Fences$({ kind: 'Fences', host: h, action: action.key.moment === 'on' ? 'on' : work.options.fenceAction })
-    : action.task === 'Shutdown' ? Releases$({ kind: 'Releases', host: h }) : Passes$({ kind: 'Passes' })
+    ? FenceNode$({ kind: 'Fences', host: h, action: action.key.moment === 'on' ? 'on' : work.options.fenceAction })
+    : action.task === 'Shutdown' ? ShutDownNode$({ kind: 'Releases', host: h }) : PseudoAction$({ kind: 'Passes' })
   const task = action.task
-  if (task === 'ClearFailures') return Forgives$({
+  if (task === 'ClearFailures') return ClearFailCount$({
     kind: 'Forgives',
     host: h,
     name: itemAt(work.resources, r, '321:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '322:48').name })
-  if (task === 'ClearHistory') return Forgets$({
+  if (task === 'Delete') return DeleteHistory$({
+    kind: 'Forgets',
+    host: h,
+    name: itemAt(work.resources, r, '322:48').name,
+  })
+  if (task === 'ClearHistory') return DeleteHistory$({
     kind: 'Forgets',
     host: h,
     name: itemAt(work.resources, r, '323:54').name,
   })
-  if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, taskMonitor, action.key) })
-  return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
+  if (task === 'Cancel') return CancelOperation$({
+    kind: 'Ends',
+    host: h,
+    job: jobOf(work, r, taskMonitor, action.key),
+  })
+  return RunOperation$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:332) */
+/** The name of the agent's action for a task. */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return taskStart
   if (task === 'Stop') return taskStop
@@ -726,8 +732,7 @@ export function agentActionOf(task: Task): string {
   return taskMonitor
 }
 
-/** spec/cluster/steps.mu:347 */
-export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
+export function jobOf(work: SchedulerState, r: number, task: string, key: ActionKey): Job {
   const resource = itemAt(work.resources, r, '348:18')
   const entry = itemAt(work.cib.resources, resource.entry, '349:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
@@ -745,10 +750,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/**
- * The expected exit code of a monitor, according to its role. A probe expects a stopped resource.
- * (spec/cluster/steps.mu:366)
- */
+/** The expected exit code of a monitor, according to its role. A probe expects a stopped resource. */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
     return exitNotRunning
@@ -767,7 +769,6 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:377)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
@@ -787,9 +788,8 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:390)
  */
-export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
+export function revealsPromotionScore(command: StepCommand, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     return isProbe(job) && itemAt(cib.nodes, h, '391:60').promotions.items.some(score => score.name === job.name)
@@ -799,9 +799,8 @@ export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:396)
  */
-export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
+export function mayEnablePromotion(command: StepCommand, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
     (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '399:50').promotions.items.some(
       score => score.name === command.job.name
@@ -810,8 +809,7 @@ export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
       : false)
 }
 
-/** spec/cluster/steps.mu:404 */
-export function startsAfterFailure(command: Deed, cib: Cib): boolean {
+export function startsAfterFailure(command: StepCommand, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (job.task === taskStart) {
@@ -827,9 +825,8 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
- * (spec/cluster/steps.mu:411)
  */
-export function isOfPromotable(command: Deed, work: Work_): boolean {
+export function isOfPromotable(command: StepCommand, work: SchedulerState): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     return indices(work.resources).items.some(
@@ -843,9 +840,8 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
 /**
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
- * (spec/cluster/steps.mu:420)
  */
-export function startsBesidePromoted(command: Deed, work: Work_): boolean {
+export function startsBesidePromoted(command: StepCommand, work: SchedulerState): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     if (job.task === taskStart) {
@@ -857,8 +853,7 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-/** spec/cluster/steps.mu:425 */
-export function isFullyPromoted(work: Work_, name2: string): boolean {
+export function isFullyPromoted(work: SchedulerState, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(
       r => itemAt(work.resources, r, '429:11').name === name2 && itemAt(work.resources, r, '429:46').next === promoted
@@ -866,3 +861,7 @@ export function isFullyPromoted(work: Work_, name2: string): boolean {
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))
 }
+
+// The serialised names, for programs that import them.
+export type Deed = StepCommand
+export const DeedShape = StepCommandShape

@@ -3,7 +3,7 @@
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, maker, same } from '../../src/core/value.ts'
-import { type Grant, type Order, OrderShape } from '../cluster/messages.ts'
+import { type ClusterRequest, ClusterRequestShape, type Grant } from '../cluster/messages.ts'
 import { ticketMembersProtocol } from '../cluster/versions.ts'
 
 /** Converts the requests of the ticket member on the same machine, and those of operators, to cluster requests. */
@@ -13,7 +13,6 @@ const { unmatched } = partialOps(file)
 
 /**
  * The facts on which an answer depends. `until` identifies the lease, `ring` is a sequence number, and `entry` is in `Cib.tickets`.
- * (spec/cluster/ticket-requests.mu:21)
  */
 export type TicketSituation = Rec & {
   readonly wanted: boolean | null
@@ -26,16 +25,13 @@ export type TicketSituation = Rec & {
 
 /**
  * What an operator can do to a ticket without a member. A clean revocation is `PrepareRevocation`, and `RevokeByHand`
- * once the resources have stopped. (spec/cluster/ticket-requests.mu:32)
+ * once the resources have stopped.
  */
 export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'ActivateByHand' | 'PrepareRevocation'
 
-/**
- * `OlderRing`: a node of an earlier release may host a member of which the others know nothing.
- * (spec/cluster/ticket-requests.mu:34)
- */
+/** `OlderRing`: a node of an earlier release may host a member of which the others know nothing. */
 export type HandDecision =
-  | Rec & { readonly kind: 'OrderByHand'; readonly order: Order }
+  | Rec & { readonly kind: 'OrderByHand'; readonly order: ClusterRequest }
   | Rec & { readonly kind: 'ManagedByMember' }
   | Rec & { readonly kind: 'OlderRing' }
   | Rec & { readonly kind: 'NotGrantedHere' }
@@ -70,27 +66,31 @@ export const HandDecisionShape: EnumShape = {
   kind: 'enum',
   name: 'HandDecision',
   cases: [
-    { name: 'OrderByHand', fields: [{ name: 'order', shape: OrderShape }] },
+    { name: 'OrderByHand', fields: [{ name: 'order', shape: ClusterRequestShape }] },
     { name: 'ManagedByMember', fields: [] },
     { name: 'OlderRing', fields: [] },
     { name: 'NotGrantedHere', fields: [] },
   ],
 }
 
-const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
+const LeaseTicket$ = maker<ClusterRequest>('kind', 'ticket', 'validFor', 'standby')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ManagedByMember$ = maker<HandDecision>('kind')
 const OrderByHand$ = maker<HandDecision>('kind', 'order')
 const OlderRing$ = maker<HandDecision>('kind')
-const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
+const SetTicketStandby$ = maker<ClusterRequest>('kind', 'ticket', 'on')
 const NotGrantedHere$ = maker<HandDecision>('kind')
-const Barrier$ = maker<Order>('kind')
+const Barrier$ = maker<ClusterRequest>('kind')
 
 /**
  * `validFor` is the remainder of the lease when the request arrives. A grant without a lease lasts while the cluster runs.
- * (spec/cluster/ticket-requests.mu:7)
  */
-export function ticketOrder(ticket: string, granted: boolean, standby: boolean, validFor: number | null): Order {
+export function ticketOrder(
+  ticket: string,
+  granted: boolean,
+  standby: boolean,
+  validFor: number | null,
+): ClusterRequest {
   if (validFor !== null) {
     if (granted && validFor > 0) {
       return LeaseTicket$({ kind: 'LeaseTicket', ticket, validFor, standby })
@@ -105,11 +105,8 @@ export function ticketOrder(ticket: string, granted: boolean, standby: boolean, 
   return unmatched('7:99')
 }
 
-/**
- * The ticket's entry in `Cib.tickets` after this request: whether it is on standby, or `None` if it is revoked.
- * (spec/cluster/ticket-requests.mu:14)
- */
-export function entryAfter(order: Order): boolean | null {
+/** The ticket's entry in `Cib.tickets` after this request: whether it is on standby, or `None` if it is revoked. */
+export function entryAfter(order: ClusterRequest): boolean | null {
   if (order.kind === 'LeaseTicket') {
     const { standby } = order
     return standby
@@ -127,7 +124,6 @@ export function entryAfter(order: Order): boolean | null {
 
 /**
  * A member repeats its request every second. The ring need not order it again while nothing has changed since it took effect.
- * (spec/cluster/ticket-requests.mu:24)
  */
 export function isInEffect(now: TicketSituation, done2: TicketSituation | null): boolean {
   return same(done2, now) && now.entry === now.wanted
@@ -135,16 +131,12 @@ export function isInEffect(now: TicketSituation, done2: TicketSituation | null):
 
 /**
  * Whether the answer reports that the resources have stopped. `vacant` is the controller's entry for the ticket.
- * (spec/cluster/ticket-requests.mu:27)
  */
-export function answersStopped(order: Order, vacant: boolean | null): boolean | null {
+export function answersStopped(order: ClusterRequest, vacant: boolean | null): boolean | null {
   return entryAfter(order) === false ? null : vacant ?? false
 }
 
-/**
- * `isManaged` is from `cluster/ticket-members`. A lease proves a member too, also one of an earlier release.
- * (spec/cluster/ticket-requests.mu:37)
- */
+/** `isManaged` is from `cluster/ticket-members`. A lease proves a member too, also one of an earlier release. */
 export function decideByHand(
   ticket: string,
   action: HandAction,

@@ -46,8 +46,8 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
   type Cluster,
+  type ControllerMessage,
   type Departing,
   DepartingShape,
   type Reconfigured,
@@ -58,6 +58,7 @@ import {
   SynchronizedShape,
   ringNodesOf,
 } from '../cluster/messages.ts'
+import { $hashes } from '../hashes.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { durationValue, emptyContext, merged } from '../policy/values.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
@@ -85,47 +86,36 @@ import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDo
 const file = 'spec/cluster/watchdog.mu'
 const { delay, div, int, valueAt } = partialOps(file)
 
-/**
- * Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success.
- * (spec/cluster/watchdog.mu:26)
- */
+/** Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success. */
 export type ArmWatchdog = Rec & { readonly kind: 'ArmWatchdog' }
 
-/** spec/cluster/watchdog.mu:27 */
 export type WatchdogArmed = Rec & { readonly kind: 'WatchdogArmed' }
 
-/** spec/cluster/watchdog.mu:28 */
 export type FeedWatchdog = Rec & { readonly kind: 'FeedWatchdog' }
 
-/** spec/cluster/watchdog.mu:29 */
 export type DisarmWatchdog = Rec & { readonly kind: 'DisarmWatchdog' }
 
 /**
  * This node has stopped feeding its watchdog: because it is to be `fenced`, or else because its lease has expired.
- * (spec/cluster/watchdog.mu:31)
  */
 export type WatchdogStarved = Rec & { readonly kind: 'WatchdogStarved'; readonly fenced: boolean }
 
 /**
  * The reason why a cluster does not use watchdogs. With `TwoNodes`, neither is a majority alone, so the loss of one would reset the
- * other. (spec/cluster/watchdog.mu:35)
+ * other.
  */
-export type Hindrance = 'NoTimeout' | 'NoFencing' | 'QuorumIgnored' | 'Maintenance' | 'TwoNodes'
+export type DisabledReason = 'NoTimeout' | 'NoFencing' | 'QuorumIgnored' | 'Maintenance' | 'TwoNodes'
 
 /**
  * The CIB's settings for watchdog fencing. `hosts` are its ring nodes. With a negative `timeout`, each node's own deadline is used.
- * (spec/cluster/watchdog.mu:37)
  */
-export type Terms = Rec & {
+export type WatchdogSettings = Rec & {
   readonly timeout: number
   readonly hosts: SortedSet<NodeId>
-  readonly hindrance: Hindrance | null
+  readonly hindrance: DisabledReason | null
 }
 
-/**
- * A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced.
- * (spec/cluster/watchdog.mu:187)
- */
+/** A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced. */
 export type Deadline = Rec & { readonly seq: number; readonly after: number }
 
 export const ArmWatchdogShape: RecordShape = { kind: 'record', name: 'ArmWatchdog', tag: true, fields: [] }
@@ -143,9 +133,10 @@ export const WatchdogStarvedShape: RecordShape = {
   fields: [{ name: 'fenced', shape: { kind: 'bool' } }],
 }
 
-export const HindranceShape: EnumShape = {
+export const DisabledReasonShape: EnumShape = {
   kind: 'enum',
   name: 'Hindrance',
+  source: 'DisabledReason',
   cases: [
     { name: 'NoTimeout', fields: [] },
     { name: 'NoFencing', fields: [] },
@@ -155,14 +146,15 @@ export const HindranceShape: EnumShape = {
   ],
 }
 
-export const TermsShape: RecordShape = {
+export const WatchdogSettingsShape: RecordShape = {
   kind: 'record',
   name: 'Terms',
+  source: 'WatchdogSettings',
   tag: false,
   fields: [
     { name: 'timeout', shape: { kind: 'duration' } },
     { name: 'hosts', shape: { kind: 'set', of: { kind: 'node' } } },
-    { name: 'hindrance', shape: { kind: 'option', of: HindranceShape } },
+    { name: 'hindrance', shape: { kind: 'option', of: DisabledReasonShape } },
   ],
 }
 
@@ -173,7 +165,7 @@ export const DeadlineShape: RecordShape = {
   fields: [{ name: 'seq', shape: { kind: 'int' } }, { name: 'after', shape: { kind: 'duration' } }],
 }
 
-const Terms$ = maker<Terms>('timeout', 'hosts', 'hindrance')
+const WatchdogSettings$ = maker<WatchdogSettings>('timeout', 'hosts', 'hindrance')
 const beat$ = maker<Named>('kind')
 const held$ = maker<Named>('kind')
 const asked$ = maker<Named>('kind')
@@ -182,20 +174,23 @@ const FeedWatchdog$ = maker<FeedWatchdog>('kind')
 const WatchdogStarved$ = maker<WatchdogStarved>('kind', 'fenced')
 const ArmWatchdog$ = maker<ArmWatchdog>('kind')
 const ResetOver$ = maker<ResetOver>('kind', 'node', 'done')
-const Heartbeat$ = maker<CibWord>('kind', 'ring', 'deadline')
+const Heartbeat$ = maker<ControllerMessage>('kind', 'ring', 'deadline')
 const Announce$ = maker<Announce>('kind', 'word')
 const DisarmWatchdog$ = maker<DisarmWatchdog>('kind')
 const wait$ = maker<Wait>('kind', 'node')
-const AwaitsReset$ = maker<CibWord>('kind', 'ring', 'node', 'time')
-const Waited$ = maker<CibWord>('kind', 'ring', 'node')
+const ResetWaitRequest$ = maker<ControllerMessage>('kind', 'ring', 'node', 'time')
+const ResetWaitDone$ = maker<ControllerMessage>('kind', 'ring', 'node')
 const Deadline$ = maker<Deadline>('seq', 'after')
-const HeartbeatAck$ = maker<CibWord>('kind', 'ring', 'node')
+const HeartbeatAck$ = maker<ControllerMessage>('kind', 'ring', 'node')
 const SelfFencing$ = maker<SelfFencing>('kind', 'nodes')
 
-export const noWatchdogSettings: Terms = Terms$({ timeout: 0, hosts: emptySet<NodeId>(), hindrance: 'NoTimeout' })
+export const noWatchdogSettings: WatchdogSettings = WatchdogSettings$({
+  timeout: 0,
+  hosts: emptySet<NodeId>(),
+  hindrance: 'NoTimeout',
+})
 
-/** spec/cluster/watchdog.mu:40 */
-export function watchdogSettingsOf(cluster: Cluster): Terms {
+export function watchdogSettingsOf(cluster: Cluster): WatchdogSettings {
   const given2 = merged(cluster.cib.settings, emptyContext)
   const timeout = durationValue(
     given2,
@@ -207,30 +202,29 @@ export function watchdogSettingsOf(cluster: Cluster): Terms {
     return alter(noWatchdogSettings, { hosts })
   }
   const options = optionsOf(cluster.cib)
-  const hindrance: Hindrance | null = (!options.fencing
+  const hindrance: DisabledReason | null = (!options.fencing
     ? 'NoFencing'
     : options.policy === 'Ignore'
         ? 'QuorumIgnored'
-        : size(hosts) === 2 ? 'TwoNodes' : options.maintenance ? 'Maintenance' : null) as Hindrance | null
-  return Terms$({ timeout: int(timeout * 1, '52:36'), hosts, hindrance })
+        : size(hosts) === 2 ? 'TwoNodes' : options.maintenance ? 'Maintenance' : null) as DisabledReason | null
+  return WatchdogSettings$({ timeout: int(timeout * 1, '52:36'), hosts, hindrance })
 }
 
 /**
  * The longest time from the renewal of a lease to the reset. The device's timeout counts three times: the daemon may stall between its
  * decision and the write, Linux feeds the device once more when the daemon dies, and then the device runs out. A tenth is added for
- * drift. (spec/cluster/watchdog.mu:58)
+ * drift.
  */
 export function deadlineOf(lease: number, device: number): number {
   return div(int(int(lease + int(device * 3, '58:71'), '58:63') * 11, '58:62'), 10, '58:62')
 }
 
-/** Whether a node with this deadline can be fenced by its watchdog. (spec/cluster/watchdog.mu:61) */
-export function fits(terms: Terms, deadline2: number): boolean {
+/** Whether a node with this deadline can be fenced by its watchdog. */
+export function fits(terms: WatchdogSettings, deadline2: number): boolean {
   return terms.hindrance === null && (terms.timeout < 0 || deadline2 <= terms.timeout)
 }
 
-/** spec/cluster/watchdog.mu:63 */
-export function isMajority(some: SortedSet<NodeId>, terms: Terms): boolean {
+export function isMajority(some: SortedSet<NodeId>, terms: WatchdogSettings): boolean {
   return 2 * size(intersect(some, terms.hosts)) > size(terms.hosts)
 }
 
@@ -248,7 +242,7 @@ export interface WatchdogConfig {
 export interface WatchdogState {
   readonly phase: WatchdogPhase
   /** The settings of the current CIB. */
-  readonly terms: Terms
+  readonly terms: WatchdogSettings
   /** The current ring. */
   readonly current: Ring
   /** For each member, the number of heartbeats that it has not acknowledged. */
@@ -325,13 +319,11 @@ function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogW
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:103 */
 function onSynchronized(x: WatchdogWork, { cluster }: Synchronized): void {
   const { state } = x
   state.terms = x.wrote(6, watchdogSettingsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:104 */
 function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   const { state } = x
   // it does not concern watchdogs
@@ -340,7 +332,6 @@ function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:109 */
 function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
   const { state } = x
   state.current = x.wrote(9, ring)
@@ -351,20 +342,17 @@ function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
 
 /**
  * Announces the deadline on the new ring before the controllers' reports, on which `WatchdogWitness` drops those of earlier rings.
- * (spec/cluster/watchdog.mu:116)
  */
 function onSyncDone(x: WatchdogWork): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:117 */
 function onServing(x: WatchdogWork, { quorate }: Serving): void {
   const { state } = x
   state.serving = x.wrote(13, quorate)
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:132 */
 function onBeat(x: WatchdogWork): void {
   const { config, state } = x
   if (x.asked(14, state.phase === 'Armed')) {
@@ -378,7 +366,6 @@ function onBeat(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:139 */
 function onHeld(x: WatchdogWork): void {
   const { state } = x
   if (x.asked(17, state.phase === 'Armed')) {
@@ -386,7 +373,6 @@ function onHeld(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:144 */
 function onAnnounced(x: WatchdogWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   // the message is for another machine or node, or from an earlier ring
@@ -413,7 +399,6 @@ function onAnnounced(x: WatchdogWork, { word: msg, from: from2 }: Announced): vo
   } else {}
 }
 
-/** spec/cluster/watchdog.mu:156 */
 function onWatchdogArmed(x: WatchdogWork): void {
   const { state } = x
   if (!x.asked(26, state.phase === 'Disarmed')) return x.refuse(26) // the device is already armed
@@ -427,7 +412,6 @@ function onWatchdogArmed(x: WatchdogWork): void {
 
 /**
  * A node that leaves resources running must retract its deadline before it disarms. Without quorum it cannot, and is reset.
- * (spec/cluster/watchdog.mu:168)
  */
 function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
   const { state } = x
@@ -440,7 +424,6 @@ function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
 
 /**
  * This node is asked to fence itself, and stops feeding the device. The others then lose it, and wait as for any lost node.
- * (spec/cluster/watchdog.mu:175)
  */
 function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   const { self, state } = x
@@ -453,7 +436,6 @@ function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:122 */
 function heartbeat(x: WatchdogWork): void {
   const { config, state } = x
   if (!x.asked(0, state.phase !== 'Disarmed' || useful(x) && state.serving)) return // there is nothing to renew
@@ -470,7 +452,6 @@ function heartbeat(x: WatchdogWork): void {
   }))
 }
 
-/** spec/cluster/watchdog.mu:161 */
 function disarm(x: WatchdogWork): void {
   const { state } = x
   if (!x.asked(4, state.phase === 'Armed')) return // the device is disarmed, or must reset this node
@@ -478,18 +459,17 @@ function disarm(x: WatchdogWork): void {
   x.emit(DisarmWatchdog$({ kind: 'DisarmWatchdog' }))
 }
 
-/** spec/cluster/watchdog.mu:97 */
 function deadline({ config }: WatchdogGiven): number {
   return deadlineOf(config.lease, config.device)
 }
 
-/** Whether this node should have its watchdog armed. (spec/cluster/watchdog.mu:99) */
+/** Whether this node should have its watchdog armed. */
 function useful(x: WatchdogReading): boolean {
   const { self, state } = x
   return fits(state.terms, deadline(x)) && has(state.terms.hosts, self) && !state.leaving
 }
 
-/** The members that have acknowledged every heartbeat. (spec/cluster/watchdog.mu:101) */
+/** The members that have acknowledged every heartbeat. */
 function answered({ state }: WatchdogReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.owed).filter(([n, count]) => count === 0).map(([n, count]) => n))
 }
@@ -546,7 +526,7 @@ const sitesOfWatchdog: readonly Site[] = [
 
 const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
   state: [
-    { name: 'terms', shape: TermsShape, durable: false },
+    { name: 'terms', shape: WatchdogSettingsShape, durable: false },
     { name: 'current', shape: RingShape, durable: false },
     { name: 'owed', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'serving', shape: { kind: 'bool' }, durable: false },
@@ -558,7 +538,7 @@ const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
   draft: (before, write) => produce<WatchdogState, Open<WatchdogState>>(before, write),
 }
 
-/** Renews this node's lease and feeds its device. (spec/cluster/watchdog.mu:66) */
+/** Renews this node's lease and feeds its device. */
 export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   hears: Synchronized
     | Reconfigured
@@ -575,7 +555,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: 'fc8a9301a2da5657b44680bfc31787f1ecbc1566f6487584a620f3d3546d5001',
+  hash: $hashes['cluster/watchdog.Watchdog'],
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -617,7 +597,7 @@ export interface WatchdogWitnessConfig {}
 
 export interface WatchdogWitnessState {
   /** The settings of the current CIB. */
-  readonly rules: Terms
+  readonly rules: WatchdogSettings
   /** The current ring. */
   readonly installed: Ring
   /** Its members. */
@@ -682,20 +662,17 @@ function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:209 */
 function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
   const { state } = x
   state.rules = x.wrote(2, watchdogSettingsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:210 */
 function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.rules = x.wrote(3, watchdogSettingsOf(cluster))
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:214 */
 function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: Regular): void {
   const { state } = x
   for (const node of state.rules.hosts.items) {
@@ -708,7 +685,6 @@ function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: R
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:222 */
 function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving): void {
   const { state } = x
   state.decisive = x.wrote(8, quorate)
@@ -719,14 +695,13 @@ function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:239 */
 function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitReset): void {
   const { self, state } = x
   if (!x.asked(10, node !== self)) return x.refuse(10) // the target is this node
   state.waiting = x.wrote(11, put(state.waiting, node, state.witnesses))
   x.emit(Announce$({
     kind: 'Announce',
-    word: AwaitsReset$({
+    word: ResetWaitRequest$({
       kind: 'AwaitsReset',
       ring: state.installed,
       node,
@@ -735,13 +710,11 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
   }))
 }
 
-/** spec/cluster/watchdog.mu:244 */
 function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
   const { state } = x
-  x.emit(Announce$({ kind: 'Announce', word: Waited$({ kind: 'Waited', ring: state.installed, node }) }))
+  x.emit(Announce$({ kind: 'Announce', word: ResetWaitDone$({ kind: 'Waited', ring: state.installed, node }) }))
 }
 
-/** spec/cluster/watchdog.mu:246 */
 function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -801,7 +774,6 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from:
 /**
  * Determines the nodes that this node can fence by watchdog: itself, and absent nodes if the ring is a quorate majority. Another
  * member keeps renewing its lease, so it can only reset itself, when its own turn to fence comes.
- * (spec/cluster/watchdog.mu:231)
  */
 function recount(x: WatchdogWitnessWork): void {
   const { self, state } = x
@@ -850,7 +822,7 @@ const sitesOfWatchdogWitness: readonly Site[] = [
 
 const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {
   state: [
-    { name: 'rules', shape: TermsShape, durable: false },
+    { name: 'rules', shape: WatchdogSettingsShape, durable: false },
     { name: 'installed', shape: RingShape, durable: false },
     { name: 'witnesses', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'decisive', shape: { kind: 'bool' }, durable: false },
@@ -867,10 +839,7 @@ const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState>
   draft: (before, write) => produce<WatchdogWitnessState, Open<WatchdogWitnessState>>(before, write),
 }
 
-/**
- * Acknowledges heartbeats, and waits for the reset of lost nodes. It runs on every member, and needs no device.
- * (spec/cluster/watchdog.mu:190)
- */
+/** Acknowledges heartbeats, and waits for the reset of lost nodes. It runs on every member, and needs no device. */
 export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessState, {
   hears: Synchronized | Reconfigured | Regular | Serving | AwaitReset | Announced,
   emits: SelfFencing | Announce | ResetOver,
@@ -879,7 +848,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: '633488780bf7a215956f72ab9fd14bbe461db9f961423fa0554db340de27b935',
+  hash: $hashes['cluster/watchdog.WatchdogWitness'],
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,
@@ -895,3 +864,9 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   step: (context, state, input, watch) => takeStep(rulesOfWatchdogWitness, context, state, input, watch),
   quick: quickStep(rulesOfWatchdogWitness, copyOfWatchdogWitness),
 }
+
+// The serialised names, for programs that import them.
+export type Hindrance = DisabledReason
+export const HindranceShape = DisabledReasonShape
+export type Terms = WatchdogSettings
+export const TermsShape = WatchdogSettingsShape

@@ -22,84 +22,66 @@ import {
  * A signal without a `group` concerns the filter's *first* group, whose key is the empty text.
  */
 
-/** Why no view is installed. (spec/groups/view-filter-messages.mu:8) */
+/** Why no view is installed. */
 export type Reason = 'NoQuorum' | 'SeveralDirty' | 'Behind' | 'Unfenced' | 'Nobody' | 'Superseded'
 
-/** spec/groups/view-filter-messages.mu:21 */
 export type Outcome =
   | Rec & { readonly kind: 'Waits'; readonly reason: Reason }
   | Rec & { readonly kind: 'Goes'; readonly view: View }
 
-/** Why a dirty process is evicted. (spec/groups/view-filter-messages.mu:24) */
+/** Why a dirty process is evicted. */
 export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
 
-/**
- * `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
- * (spec/groups/view-filter-messages.mu:33)
- */
-export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage; readonly group: string }
+/** `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it. */
+export type FilterSend = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:34 */
-export type Heard = Rec & {
+export type FilterDeliver = Rec & {
   readonly kind: 'Heard'
   readonly message: GroupMessage
   readonly from: NodeId
   readonly group: string
 }
 
-/**
- * From the ring, in order with deliveries: the transitional configuration, and then the regular one.
- * (spec/groups/view-filter-messages.mu:36)
- */
-export type CameAlong = Rec & { readonly kind: 'CameAlong'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
+/** From the ring, in order with deliveries: the transitional configuration, and then the regular one. */
+export type FilterTransitional = Rec & {
+  readonly kind: 'CameAlong'
+  readonly ring: Ring
+  readonly members: SortedSet<NodeId>
+}
 
-/** spec/groups/view-filter-messages.mu:37 */
 export type RingInstalled = Rec & {
   readonly kind: 'RingInstalled'
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
 }
 
-/**
- * From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
- * (spec/groups/view-filter-messages.mu:39)
- */
+/** From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring. */
 export type Quorum = Rec & { readonly kind: 'Quorum'; readonly ring: Ring; readonly quorate: boolean }
 
-/** From the process: send this to the group. (spec/groups/view-filter-messages.mu:42) */
+/** From the process: send this to the group. */
 export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string; readonly group: string }
 
 /**
  * From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
- * (spec/groups/view-filter-messages.mu:44)
  */
 export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup'; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:45 */
-export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId; readonly group: string }
+export type RejoinWithState = Rec & { readonly kind: 'Returns'; readonly known: ViewId; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:46 */
 export type Restarted = Rec & { readonly kind: 'Restarted'; readonly group: string }
 
-/**
- * To the service that represents the process: the process has left the group.
- * (spec/groups/view-filter-messages.mu:48)
- */
+/** To the service that represents the process: the process has left the group. */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly group: string }
 
-/**
- * From the administrator: the part that contains this node continues.
- * (spec/groups/view-filter-messages.mu:50)
- */
-export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId; readonly group: string }
+/** From the administrator: the part that contains this node continues. */
+export type NameWinner = Rec & { readonly kind: 'Name'; readonly winner: NodeId; readonly group: string }
 
 /**
  * From the controller: these absent nodes were fenced or have shut down, since they were last in a ring with this node.
- * (spec/groups/view-filter-messages.mu:52)
  */
 export type NodesDown = Rec & { readonly kind: 'NodesDown'; readonly nodes: SortedSet<NodeId> }
 
-/** To the process: a message of the view that is installed. (spec/groups/view-filter-messages.mu:55) */
+/** To the process: a message of the view that is installed. */
 export type Received = Rec & {
   readonly kind: 'Received'
   readonly view: ViewId
@@ -108,10 +90,10 @@ export type Received = Rec & {
   readonly group: string
 }
 
-/** To the process: these messages were not sent and will not be. (spec/groups/view-filter-messages.mu:57) */
+/** To the process: these messages were not sent and will not be. */
 export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string>; readonly group: string }
 
-/** A membership event for the process. (spec/groups/view-filter-messages.mu:60) */
+/** A membership event for the process. */
 export type Event =
   | Rec & { readonly kind: 'Nodes'; readonly members: SortedSet<NodeId> }
   | Rec & { readonly kind: 'QuorumIs'; readonly quorate: boolean }
@@ -119,13 +101,9 @@ export type Event =
   | Rec & { readonly kind: 'Blocks'; readonly reason: Reason }
   | Rec & { readonly kind: 'Evicts'; readonly view: View; readonly cause: Cause }
 
-/** spec/groups/view-filter-messages.mu:66 */
 export type Position = Rec & { readonly at: Stamp; readonly position: number }
 
-/**
- * To the process: a membership event, numbered in one order across all sources: from 1 within each exchange.
- * (spec/groups/view-filter-messages.mu:68)
- */
+/** To the process: a membership event, numbered in one order across all sources: from 1 within each exchange. */
 export type Published = Rec & {
   readonly kind: 'Published'
   readonly position: Position
@@ -133,19 +111,16 @@ export type Published = Rec & {
   readonly group: string
 }
 
-/**
- * For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
- * (spec/groups/view-filter-messages.mu:70)
- */
-export type Judged = Rec & {
+/** For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part. */
+export type ExchangeDecided = Rec & {
   readonly kind: 'Judged'
   readonly at: Stamp
   readonly foreign: SortedSet<NodeId>
   readonly group: string
 }
 
-/** A quorum result that is held until its ring is installed. (spec/groups/view-filter-messages.mu:82) */
-export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
+/** A quorum result that is held until its ring is installed. */
+export type EarlyQuorum = Rec & { readonly ring: Ring; readonly quorate: boolean }
 
 export const ReasonShape: EnumShape = {
   kind: 'enum',
@@ -175,16 +150,18 @@ export const CauseShape: EnumShape = {
   cases: [{ name: 'WasBehind', fields: [] }, { name: 'WasNotSteady', fields: [] }, { name: 'WasNotNamed', fields: [] }],
 }
 
-export const CastShape: RecordShape = {
+export const FilterSendShape: RecordShape = {
   kind: 'record',
   name: 'Cast',
+  source: 'FilterSend',
   tag: true,
   fields: [{ name: 'message', shape: GroupMessageShape }, { name: 'group', shape: { kind: 'text' } }],
 }
 
-export const HeardShape: RecordShape = {
+export const FilterDeliverShape: RecordShape = {
   kind: 'record',
   name: 'Heard',
+  source: 'FilterDeliver',
   tag: true,
   fields: [
     { name: 'message', shape: GroupMessageShape },
@@ -193,9 +170,10 @@ export const HeardShape: RecordShape = {
   ],
 }
 
-export const CameAlongShape: RecordShape = {
+export const FilterTransitionalShape: RecordShape = {
   kind: 'record',
   name: 'CameAlong',
+  source: 'FilterTransitional',
   tag: true,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
@@ -228,9 +206,10 @@ export const LeaveGroupShape: RecordShape = {
   fields: [{ name: 'group', shape: { kind: 'text' } }],
 }
 
-export const ReturnsShape: RecordShape = {
+export const RejoinWithStateShape: RecordShape = {
   kind: 'record',
   name: 'Returns',
+  source: 'RejoinWithState',
   tag: true,
   fields: [{ name: 'known', shape: ViewIdShape }, { name: 'group', shape: { kind: 'text' } }],
 }
@@ -249,9 +228,10 @@ export const GoneShape: RecordShape = {
   fields: [{ name: 'group', shape: { kind: 'text' } }],
 }
 
-export const NameShape: RecordShape = {
+export const NameWinnerShape: RecordShape = {
   kind: 'record',
   name: 'Name',
+  source: 'NameWinner',
   tag: true,
   fields: [{ name: 'winner', shape: { kind: 'node' } }, { name: 'group', shape: { kind: 'text' } }],
 }
@@ -315,9 +295,10 @@ export const PublishedShape: RecordShape = {
   ],
 }
 
-export const JudgedShape: RecordShape = {
+export const ExchangeDecidedShape: RecordShape = {
   kind: 'record',
   name: 'Judged',
+  source: 'ExchangeDecided',
   tag: true,
   fields: [
     { name: 'at', shape: StampShape },
@@ -326,9 +307,10 @@ export const JudgedShape: RecordShape = {
   ],
 }
 
-export const EarlyShape: RecordShape = {
+export const EarlyQuorumShape: RecordShape = {
   kind: 'record',
   name: 'Early',
+  source: 'EarlyQuorum',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'quorate', shape: { kind: 'bool' } }],
 }
@@ -336,12 +318,25 @@ export const EarlyShape: RecordShape = {
 /** The limit on the groups in which a node takes part at one time. */
 export const mostViewGroups: number = 1000
 
-/**
- * Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
- * (spec/groups/view-filter-messages.mu:76)
- */
+/** Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered. */
 export function later(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq !== b.lineage.ring.seq
     ? a.lineage.ring.seq > b.lineage.ring.seq
     : a.lineage.round !== b.lineage.round ? a.lineage.round > b.lineage.round : a.generation > b.generation
 }
+
+// The serialised names, for programs that import them.
+export type Cast = FilterSend
+export const CastShape = FilterSendShape
+export type Heard = FilterDeliver
+export const HeardShape = FilterDeliverShape
+export type CameAlong = FilterTransitional
+export const CameAlongShape = FilterTransitionalShape
+export type Returns = RejoinWithState
+export const ReturnsShape = RejoinWithStateShape
+export type Name = NameWinner
+export const NameShape = NameWinnerShape
+export type Judged = ExchangeDecided
+export const JudgedShape = ExchangeDecidedShape
+export type Early = EarlyQuorum
+export const EarlyShape = EarlyQuorumShape

@@ -47,26 +47,26 @@ import {
   whyNot,
 } from '../groups/view-filter-decision.ts'
 import {
-  type CameAlong,
-  CameAlongShape,
-  type Cast,
-  CastShape,
   type Cause,
   type Dropped,
   DroppedShape,
-  type Early,
-  EarlyShape,
+  type EarlyQuorum,
+  EarlyQuorumShape,
   type Event,
+  type ExchangeDecided,
+  ExchangeDecidedShape,
+  type FilterDeliver,
+  FilterDeliverShape,
+  type FilterSend,
+  FilterSendShape,
+  type FilterTransitional,
+  FilterTransitionalShape,
   type Gone,
   GoneShape,
-  type Heard,
-  HeardShape,
-  type Judged,
-  JudgedShape,
   type LeaveGroup,
   LeaveGroupShape,
-  type Name,
-  NameShape,
+  type NameWinner,
+  NameWinnerShape,
   type NodesDown,
   NodesDownShape,
   type Position,
@@ -77,10 +77,10 @@ import {
   type Reason,
   type Received,
   ReceivedShape,
+  type RejoinWithState,
+  RejoinWithStateShape,
   type Restarted,
   RestartedShape,
-  type Returns,
-  ReturnsShape,
   type RingInstalled,
   RingInstalledShape,
   type ToGroup,
@@ -97,6 +97,7 @@ import {
   isInView,
   newFilter,
 } from '../groups/view-filter-state.ts'
+import { $hashes } from '../hashes.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type GroupMessage,
@@ -164,13 +165,13 @@ const { int, itemAt, valueAt } = partialOps(file)
 
 const Ring$ = maker<Ring>('rep', 'seq')
 const Enters$ = maker<GroupMessage>('kind')
-const Cast$ = maker<Cast>('kind', 'message', 'group')
+const FilterSend$ = maker<FilterSend>('kind', 'message', 'group')
 const View$ = maker<View>('id', 'members', 'joined', 'left')
 const Leaves$ = maker<GroupMessage>('kind', 'incarnation')
 const App$ = maker<GroupMessage>('kind', 'view', 'body')
 const Dropped$ = maker<Dropped>('kind', 'bodies', 'group')
 const Ready$ = maker<GroupMessage>('kind', 'at')
-const Early$ = maker<Early>('ring', 'quorate')
+const EarlyQuorum$ = maker<EarlyQuorum>('ring', 'quorate')
 const Named$ = maker<GroupMessage>('kind', 'at', 'winner')
 const Gone$ = maker<Gone>('kind', 'group')
 const Received$ = maker<Received>('kind', 'view', 'body', 'from', 'group')
@@ -181,7 +182,7 @@ const Exchange$ = maker<Exchange>('at', 'reports', 'named', 'down', 'witnessed')
 const Report$ = maker<Report>('at', 'incarnation', 'standing', 'view', 'company', 'memory', 'quorate', 'steady')
 const State$ = maker<GroupMessage>('kind', 'report')
 const Down$ = maker<GroupMessage>('kind', 'at', 'nodes', 'witnessed')
-const Judged$ = maker<Judged>('kind', 'at', 'foreign', 'group')
+const ExchangeDecided$ = maker<ExchangeDecided>('kind', 'at', 'foreign', 'group')
 const Halted$ = maker<FilterStage>('kind', 'reason')
 const Blocks$ = maker<Event>('kind', 'reason')
 const Storing$ = maker<FilterStage>('kind', 'coming', 'ready', 'cause', 'superseded')
@@ -238,7 +239,7 @@ export interface ViewFilterState {
   /** Whether the current ring is quorate, or `None` while that is unknown. */
   readonly verdict: boolean | null
   /** A quorum result that arrived before its ring. */
-  readonly early: Early | null
+  readonly early: EarlyQuorum | null
   /**
    * True between the transitional and the regular configuration. Deliveries still belong to the old view, and new messages wait.
    */
@@ -309,21 +310,21 @@ function copy(state: ViewFilterState): Open<ViewFilterState> {
 function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
   return match<string, Reaction<ViewFilterWork>>(name)
     .with('Restarted', () => (x, { body }) => onRestarted(x, body as Restarted))
-    .with('Returns', () => (x, { body }) => onReturns(x, body as Returns))
+    .with('Returns', () => (x, { body }) => onRejoinWithState(x, body as RejoinWithState))
     .with('LeaveGroup', () => (x, { body }) => onLeaveGroup(x, body as LeaveGroup))
     .with('ToGroup', () => (x, { body }) => onToGroup(x, body as ToGroup))
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('start', () => x => onStart(x))
-    .with('CameAlong', () => (x, { body }) => onCameAlong(x, body as CameAlong))
+    .with('CameAlong', () => (x, { body }) => onFilterTransitional(x, body as FilterTransitional))
     .with('RingInstalled', () => (x, { body }) => onRingInstalled(x, body as RingInstalled))
     .with('Quorum', () => (x, { body }) => onQuorum(x, body as Quorum))
     .with('NodesDown', () => (x, { body }) => onNodesDown(x, body as NodesDown))
-    .with('Name', () => (x, { body }) => onName(x, body as Name))
-    .with('Heard', () => (x, { body }) => onHeard(x, body as Heard))
+    .with('Name', () => (x, { body }) => onNameWinner(x, body as NameWinner))
+    .with('Heard', () => (x, { body }) => onFilterDeliver(x, body as FilterDeliver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/view-filter-process.mu:10 */
+/** spec/groups/view-filter-process.mu */
 function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
   const { state } = x
   open(x, group)
@@ -344,14 +345,14 @@ function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
     ),
   )
   dropPending(x, group)
-  x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
+  x.emit(FilterSend$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
 }
 
 /**
  * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
- * any view stored after its own. (spec/groups/view-filter-process.mu:27)
+ * any view stored after its own. (spec/groups/view-filter-process.mu)
  */
-function onReturns(x: ViewFilterWork, { known: id, group }: Returns): void {
+function onRejoinWithState(x: ViewFilterWork, { known: id, group }: RejoinWithState): void {
   const { self, state } = x
   open(x, group)
   if (!x.asked(60, get(state.filters, group) !== null)) return x.refuse(60) // only a process that left can rejoin
@@ -381,22 +382,22 @@ function onReturns(x: ViewFilterWork, { known: id, group }: Returns): void {
         break matched
       }
     }
-    x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
   } else {}
 }
 
-/** spec/groups/view-filter-process.mu:38 */
+/** spec/groups/view-filter-process.mu */
 function onLeaveGroup(x: ViewFilterWork, { group }: LeaveGroup): void {
   const { state } = x
   if (!x.asked(64, get(state.filters, group) !== null)) return x.refuse(64) // it is not in the group
   const f = get(state.filters, group)
   if (f !== null) {
     if (!x.asked(65, among<Standing>(f.standing, 'Clean', 'Active'))) return x.refuse(65) // it is not in the group
-    x.emit(Cast$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: f.incarnation }), group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: f.incarnation }), group }))
   } else {}
 }
 
-/** spec/groups/view-filter-process.mu:52 */
+/** spec/groups/view-filter-process.mu */
 function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
   const { state } = x
   const f = get(state.filters, group)
@@ -417,7 +418,7 @@ function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
         const v = f.view
         if (v !== null) {
           if (!x.asked(69, isInView(f) && !state.closing)) return x.refuse(69) // it waits for the next view
-          x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }), group }))
+          x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }), group }))
         } else {}
         break matched
       }
@@ -429,7 +430,6 @@ function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
   }
 }
 
-/** spec/groups/view-filter.mu:206 */
 function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   const { state } = x
   // another machine waits for it
@@ -440,11 +440,10 @@ function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   const f = get(state.filters, saved.group)
   if (f !== null) {
     if (!x.asked(73, same(f.exchange.at, saved.at))) return x.refuse(73) // another exchange has begun
-    x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: saved.at }), group: saved.group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: saved.at }), group: saved.group }))
   } else {}
 }
 
-/** spec/groups/view-filter.mu:231 */
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
   if (!x.asked(74, config.enabled || config.opens)) return x.refuse(74) // this node has no group with views
@@ -475,8 +474,7 @@ function onStart(x: ViewFilterWork): void {
   state.memoryOwner = x.wrote(84, config.firstName)
 }
 
-/** spec/groups/view-filter.mu:259 */
-function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
+function onFilterTransitional(x: ViewFilterWork, { members: along }: FilterTransitional): void {
   const { config, self, state } = x
   if (!x.asked(85, config.enabled || config.opens)) return x.refuse(85) // this node has no group with views
   state.closing = x.wrote(86, true)
@@ -494,7 +492,6 @@ function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   }
 }
 
-/** spec/groups/view-filter.mu:266 */
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
   if (!x.asked(88, config.enabled || config.opens)) return x.refuse(88) // this node has no group with views
@@ -529,10 +526,9 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
   }
 }
 
-/** spec/groups/view-filter.mu:283 */
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
-  state.early = x.wrote(97, Early$({ ring, quorate }))
+  state.early = x.wrote(97, EarlyQuorum$({ ring, quorate }))
   if (!x.asked(98, same(ring, state.filterRing))) return x.refuse(98) // of another ring
   const before2 = state.verdict
   recordQuorum(x, quorate)
@@ -544,7 +540,6 @@ function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   }
 }
 
-/** spec/groups/view-filter.mu:313 */
 function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
   const { config, state } = x
   // no group waits for these nodes
@@ -558,8 +553,7 @@ function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
   }
 }
 
-/** spec/groups/view-filter.mu:319 */
-function onName(x: ViewFilterWork, { winner: who, group }: Name): void {
+function onNameWinner(x: ViewFilterWork, { winner: who, group }: NameWinner): void {
   const { state } = x
   if (!x.asked(102, get(state.filters, group) !== null)) return x.refuse(102) // nothing is blocked here
   const f = get(state.filters, group)
@@ -568,12 +562,11 @@ function onName(x: ViewFilterWork, { winner: who, group }: Name): void {
     if (!x.asked(103, f.stage.kind === 'Halted' || size(contenders(f.stage)) !== 0)) return x.refuse(103)
     // the named node has no state to continue from
     if (!x.asked(104, isEligible(f.exchange, who) || has(contenders(f.stage), who))) return x.refuse(104)
-    x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: f.exchange.at, winner: who }), group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: Named$({ kind: 'Named', at: f.exchange.at, winner: who }), group }))
   } else {}
 }
 
-/** spec/groups/view-filter.mu:334 */
-function onHeard(x: ViewFilterWork, { message, from: peer, group }: Heard): void {
+function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: FilterDeliver): void {
   const { self, state } = x
   if (!x.asked(105, takesPart(x, peer))) return x.refuse(105) // the sender is not a participant
   if (x.asked(106, size(state.filters) < int(2 * mostViewGroups, '336:24'))) {
@@ -608,7 +601,7 @@ function onHeard(x: ViewFilterWork, { message, from: peer, group }: Heard): void
 
 /**
  * Completes this process's leave. A process that was evicted in the meantime stays evicted.
- * (spec/groups/view-filter-process.mu:44)
+ * (spec/groups/view-filter-process.mu)
  */
 function completeLeave(x: ViewFilterWork, group: string): void {
   const { state } = x
@@ -626,7 +619,7 @@ function completeLeave(x: ViewFilterWork, group: string): void {
   x.emit(Gone$({ kind: 'Gone', group }))
 }
 
-/** spec/groups/view-filter-process.mu:62 */
+/** spec/groups/view-filter-process.mu */
 function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
   const f = valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:63:13')
@@ -647,7 +640,7 @@ function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: View
   x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer, group }))
 }
 
-/** Reports the pending messages as dropped. (spec/groups/view-filter-process.mu:71) */
+/** Reports the pending messages as dropped. (spec/groups/view-filter-process.mu) */
 function dropPending(x: ViewFilterWork, group: string): void {
   const { state } = x
   if (x.asked(6, size(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:72:8').pending) !== 0)) {
@@ -667,7 +660,6 @@ function dropPending(x: ViewFilterWork, group: string): void {
   )
 }
 
-/** spec/groups/view-filter.mu:126 */
 function enter(x: ViewFilterWork, group: string, stage: FilterStage): void {
   const { state } = x
   state.filters = x.wrote(8, put(state.filters, group, alter(valueAt(state.filters, group, '127:5'), { stage })))
@@ -683,7 +675,6 @@ function enter(x: ViewFilterWork, group: string, stage: FilterStage): void {
   }
 }
 
-/** spec/groups/view-filter.mu:140 */
 function remember(x: ViewFilterWork, group: string, latest: Memory): void {
   const { state } = x
   if (x.asked(14, group === '')) {
@@ -693,7 +684,6 @@ function remember(x: ViewFilterWork, group: string, latest: Memory): void {
   }
 }
 
-/** spec/groups/view-filter.mu:146 */
 function publish(x: ViewFilterWork, group: string, event: Event): void {
   const { state } = x
   state.filters = x.wrote(
@@ -717,7 +707,7 @@ function publish(x: ViewFilterWork, group: string, event: Event): void {
   }))
 }
 
-/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:152) */
+/** Starts an exchange, and discards the messages of the previous one. */
 function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): void {
   const { state } = x
   enter(x, group, Reporting$({ kind: 'Reporting' }))
@@ -741,10 +731,7 @@ function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): 
   report(x, group)
 }
 
-/**
- * Starts another exchange on the same ring, because a process entered or left, or an administrator has chosen.
- * (spec/groups/view-filter.mu:160)
- */
+/** Starts another exchange on the same ring, because a process entered or left, or an administrator has chosen. */
 function nextRound(x: ViewFilterWork, group: string, named: NodeId | null): void {
   const { state } = x
   if (!x.asked(19, size(state.members) !== 0)) return // there is no ring yet
@@ -766,10 +753,7 @@ function nextRound(x: ViewFilterWork, group: string, named: NodeId | null): void
   startExchange(x, group, named)
 }
 
-/**
- * Multicasts this node's report, once both the ring and its quorum result are known.
- * (spec/groups/view-filter.mu:168)
- */
+/** Multicasts this node's report, once both the ring and its quorum result are known. */
 function report(x: ViewFilterWork, group: string): void {
   const { state } = x
   if (!x.asked(22, state.verdict !== null)) return // the ring's quorum is not known yet
@@ -786,16 +770,15 @@ function report(x: ViewFilterWork, group: string): void {
       quorate,
       steady: f.steady,
     })
-    x.emit(Cast$({ kind: 'Cast', message: State$({ kind: 'State', report: mine }), group }))
+    x.emit(FilterSend$({ kind: 'Cast', message: State$({ kind: 'State', report: mine }), group }))
   } else {}
 }
 
-/** spec/groups/view-filter.mu:175 */
 function reportDown(x: ViewFilterWork, group: string): void {
   const { state } = x
   // no decision depends on an absent node
   if (!x.asked(23, size(state.downNodes) !== 0 && isUndecided(x, group))) return
-  x.emit(Cast$({
+  x.emit(FilterSend$({
     kind: 'Cast',
     message: Down$({
       kind: 'Down',
@@ -807,15 +790,12 @@ function reportDown(x: ViewFilterWork, group: string): void {
   }))
 }
 
-/**
- * Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors.
- * (spec/groups/view-filter.mu:181)
- */
+/** Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors. */
 function decideExchange(x: ViewFilterWork, group: string): void {
   const { config, self, state } = x
   const x2 = valueAt(state.filters, group, '182:13').exchange
   if (!x.asked(24, subset(state.members, keysOf(x2.reports)))) return // some members have not reported
-  x.emit(Judged$({ kind: 'Judged', at: x2.at, foreign: foreignTo(x2, self), group }))
+  x.emit(ExchangeDecided$({ kind: 'Judged', at: x2.at, foreign: foreignTo(x2, self), group }))
   const it = outcomeOf(x2, config.uniqueQuorum)
   if (it.kind === 'Waits') {
     const { reason: why } = it
@@ -861,12 +841,11 @@ function decideExchange(x: ViewFilterWork, group: string): void {
       state.unsavedViews = x.wrote(30, append(state.unsavedViews, UnsavedView$({ group, at: x2.at })))
       x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'ViewFilter', number: 0 }))
     } else {
-      x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: x2.at }), group }))
+      x.emit(FilterSend$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: x2.at }), group }))
     }
   }
 }
 
-/** spec/groups/view-filter.mu:214 */
 function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: Cause): void {
   const { self, state } = x
   const f = valueAt(state.filters, group, '215:13')
@@ -881,7 +860,7 @@ function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: C
     )
     publish(x, group, Installs$({ kind: 'Installs', view: coming }))
     for (const body2 of f.pending.items) {
-      x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }), group }))
+      x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }), group }))
     }
   } else if (x.asked(33, f.standing === 'Active' && mustDiscard(f.view, coming, cause))) {
     state.filters = x.wrote(
@@ -895,7 +874,7 @@ function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: C
   }
 }
 
-/** Begins to take part in a further group. (spec/groups/view-filter.mu:245) */
+/** Begins to take part in a further group. */
 function open(x: ViewFilterWork, group: string): void {
   const { config, state } = x
   // the group is known, or cannot be opened
@@ -909,7 +888,6 @@ function open(x: ViewFilterWork, group: string): void {
   }
 }
 
-/** spec/groups/view-filter.mu:251 */
 function beginRing(x: ViewFilterWork, group: string): void {
   const { state } = x
   state.filters = x.wrote(
@@ -933,14 +911,12 @@ function beginRing(x: ViewFilterWork, group: string): void {
   startExchange(x, group, null)
 }
 
-/** spec/groups/view-filter.mu:294 */
 function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
   const { state } = x
   state.verdict = x.wrote(41, ringQuorate && mostTakePart(x))
   state.early = x.wrote(42, null)
 }
 
-/** spec/groups/view-filter.mu:298 */
 function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
   const { state } = x
   state.filters = x.wrote(
@@ -956,7 +932,6 @@ function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
   publish(x, group, QuorumIs$({ kind: 'QuorumIs', quorate }))
 }
 
-/** spec/groups/view-filter.mu:352 */
 function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report): void {
   const { state } = x
   // the message belongs to another exchange
@@ -977,7 +952,6 @@ function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report
   decideExchange(x, group)
 }
 
-/** spec/groups/view-filter.mu:359 */
 function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Stamp): void {
   const { state } = x
   // the message belongs to another exchange
@@ -1012,7 +986,6 @@ function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Sta
   } else {}
 }
 
-/** spec/groups/view-filter.mu:372 */
 function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: NodeId): void {
   const { state } = x
   const f = valueAt(state.filters, group, '373:13')
@@ -1034,7 +1007,6 @@ function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: Node
   }
 }
 
-/** spec/groups/view-filter.mu:383 */
 function receiveDown(
   x: ViewFilterWork,
   group: string,
@@ -1061,27 +1033,22 @@ function receiveDown(
   decideExchange(x, group)
 }
 
-/** spec/groups/view-filter.mu:117 */
 function standing({ state }: ViewFilterReading): Standing {
   return has(state.filters, '') ? valueAt(state.filters, '', '117:51').standing : 'Left'
 }
 
-/** spec/groups/view-filter.mu:118 */
 function view({ state }: ViewFilterReading): View | null {
   return has(state.filters, '') ? valueAt(state.filters, '', '118:44').view : null
 }
 
-/** spec/groups/view-filter.mu:119 */
 function company({ state }: ViewFilterReading): SortedSet<NodeId> {
   return has(state.filters, '') ? valueAt(state.filters, '', '119:51').company : emptySet<NodeId>()
 }
 
-/** spec/groups/view-filter.mu:120 */
 function pending({ state }: ViewFilterReading): List<string> {
   return has(state.filters, '') ? valueAt(state.filters, '', '120:52').pending : List.of<string>()
 }
 
-/** spec/groups/view-filter.mu:121 */
 function reason({ state }: ViewFilterReading): Reason {
   const it = has(state.filters, '') ? valueAt(state.filters, '', '122:31').stage : Ringless$({ kind: 'Ringless' })
   if (it.kind === 'Halted') {
@@ -1091,38 +1058,29 @@ function reason({ state }: ViewFilterReading): Reason {
   return 'Nobody'
 }
 
-/** spec/groups/view-filter.mu:139 */
 function memoryOf({ state }: ViewFilterReading, group: string): Memory | null {
   return group === '' ? state.memory : get(state.memories, group)
 }
 
-/** spec/groups/view-filter.mu:144 */
 function isUndecided({ state }: ViewFilterReading, group: string): boolean {
   return same(valueAt(state.filters, group, '144:39').stage, Reporting$({ kind: 'Reporting' })) ||
     valueAt(state.filters, group, '144:76').stage.kind === 'Halted'
 }
 
-/**
- * Any two quorums must share a node that stores views, so a majority of the participants is required too.
- * (spec/groups/view-filter.mu:304)
- */
+/** Any two quorums must share a node that stores views, so a majority of the participants is required too. */
 function mostTakePart({ config, state }: ViewFilterReading): boolean {
   const all = config.participants
   if (all === null) return true
   return 2 * size(state.members) > size(all)
 }
 
-/** spec/groups/view-filter.mu:308 */
 function takesPart({ config }: ViewFilterGiven, peer: NodeId): boolean {
   const all = config.participants
   if (all === null) return true
   return has(all, peer)
 }
 
-/**
- * The nodes among which an administrator can choose although a view is installed.
- * (spec/groups/view-filter.mu:327)
- */
+/** The nodes among which an administrator can choose although a view is installed. */
 function contenders(stage: FilterStage): SortedSet<NodeId> {
   if (stage.kind === 'Running') {
     const { nodes, superseded } = stage
@@ -1285,7 +1243,7 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
     { name: 'ringNodes', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'verdict', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
-    { name: 'early', shape: { kind: 'option', of: EarlyShape }, durable: false },
+    { name: 'early', shape: { kind: 'option', of: EarlyQuorumShape }, durable: false },
     { name: 'closing', shape: { kind: 'bool' }, durable: false },
     { name: 'unsavedViews', shape: { kind: 'list', of: UnsavedViewShape }, durable: false },
     { name: 'downNodes', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -1296,26 +1254,25 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
   draft: (before, write) => produce<ViewFilterState, Open<ViewFilterState>>(before, write),
 }
 
-/** spec/groups/view-filter.mu:54 */
 export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   hears: Restarted
-    | Returns
+    | RejoinWithState
     | LeaveGroup
     | ToGroup
     | SaveEnded
-    | CameAlong
+    | FilterTransitional
     | RingInstalled
     | Quorum
     | NodesDown
-    | Name
-    | Heard,
-  emits: Gone | Received | Dropped | Published | Cast | Judged | AwaitSave,
+    | NameWinner
+    | FilterDeliver,
+  emits: Gone | Received | Dropped | Published | FilterSend | ExchangeDecided | AwaitSave,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'groups/view-filter',
-  hash: 'eb00dce3f6aab33237290566e73db9377e818a995d7494222c6f59911a85a9fd',
+  hash: $hashes['groups/view-filter.ViewFilter'],
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,
@@ -1323,19 +1280,27 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   receives: [],
   hears: [
     RestartedShape,
-    ReturnsShape,
+    RejoinWithStateShape,
     LeaveGroupShape,
     ToGroupShape,
     SaveEndedShape,
-    CameAlongShape,
+    FilterTransitionalShape,
     RingInstalledShape,
     QuorumShape,
     NodesDownShape,
-    NameShape,
-    HeardShape,
+    NameWinnerShape,
+    FilterDeliverShape,
   ],
   sends: [],
-  emits: [GoneShape, ReceivedShape, DroppedShape, PublishedShape, CastShape, JudgedShape, AwaitSaveShape],
+  emits: [
+    GoneShape,
+    ReceivedShape,
+    DroppedShape,
+    PublishedShape,
+    FilterSendShape,
+    ExchangeDecidedShape,
+    AwaitSaveShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

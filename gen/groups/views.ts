@@ -35,18 +35,18 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
-  type CameAlong,
-  CameAlongShape,
-  type Cast,
-  CastShape,
   type Dropped,
   DroppedShape,
   type Event,
   EventShape,
+  type FilterDeliver,
+  FilterDeliverShape,
+  type FilterSend,
+  FilterSendShape,
+  type FilterTransitional,
+  FilterTransitionalShape,
   type Gone,
   GoneShape,
-  type Heard,
-  HeardShape,
   type LeaveGroup,
   LeaveGroupShape,
   type Position,
@@ -57,16 +57,17 @@ import {
   QuorumShape,
   type Received,
   ReceivedShape,
+  type RejoinWithState,
+  RejoinWithStateShape,
   type Restarted,
   RestartedShape,
-  type Returns,
-  ReturnsShape,
   type RingInstalled,
   RingInstalledShape,
   type ToGroup,
   ToGroupShape,
   mostViewGroups,
 } from '../groups/view-filter-messages.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -106,7 +107,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
 const file = 'spec/groups/views.mu'
 const { int, sum, valueAt } = partialOps(file)
 
-/** The result of a request. The names are those of cs_error_t. (spec/groups/views.mu:21) */
+/** The result of a request. The names are those of cs_error_t. */
 export type ViewResult =
   | 'Ok'
   | 'TryAgain'
@@ -119,7 +120,7 @@ export type ViewResult =
 
 /**
  * From a client, which the host identifies by a number: join the group, without state or with the state of `view`. With `opens`, the
- * group need not be configured. (spec/groups/views.mu:27)
+ * group need not be configured.
  */
 export type ViewJoin = Rec & {
   readonly kind: 'ViewJoin'
@@ -129,10 +130,9 @@ export type ViewJoin = Rec & {
   readonly opens: boolean
 }
 
-/** spec/groups/views.mu:28 */
 export type ViewLeave = Rec & { readonly kind: 'ViewLeave'; readonly client: number }
 
-/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:30) */
+/** Multicast this in the view that is installed, or in the next; `size` is in bytes. */
 export type ViewSend = Rec & {
   readonly kind: 'ViewSend'
   readonly client: number
@@ -140,15 +140,14 @@ export type ViewSend = Rec & {
   readonly size: number
 }
 
-/** The client has finalised or disconnected. (spec/groups/views.mu:32) */
+/** The client has finalised or disconnected. */
 export type ViewFinalize = Rec & { readonly kind: 'ViewFinalize'; readonly client: number }
 
-/** To a client: the result of its last request. (spec/groups/views.mu:35) */
+/** To a client: the result of its last request. */
 export type ViewAnswer = Rec & { readonly kind: 'ViewAnswer'; readonly client: number; readonly result: ViewResult }
 
 /**
  * To the client in the group: a membership event, a message of the view, and the number of its undelivered messages that were dropped.
- * (spec/groups/views.mu:37)
  */
 export type ViewEvent = Rec & {
   readonly kind: 'ViewEvent'
@@ -157,7 +156,6 @@ export type ViewEvent = Rec & {
   readonly event: Event
 }
 
-/** spec/groups/views.mu:38 */
 export type ViewDeliver = Rec & {
   readonly kind: 'ViewDeliver'
   readonly client: number
@@ -166,19 +164,14 @@ export type ViewDeliver = Rec & {
   readonly node: NodeId
 }
 
-/** spec/groups/views.mu:39 */
 export type ViewDropped = Rec & { readonly kind: 'ViewDropped'; readonly client: number; readonly count: number }
 
-/** To a client: its leave is complete. (spec/groups/views.mu:41) */
+/** To a client: its leave is complete. */
 export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: number }
 
-/**
- * The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted.
- * (spec/groups/views.mu:44)
- */
+/** The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted. */
 export type Presence = 'Present' | 'Going' | 'Outcast'
 
-/** spec/groups/views.mu:45 */
 export type Process = Rec & { readonly client: number; readonly presence: Presence }
 
 export const ViewResultShape: EnumShape = {
@@ -293,7 +286,7 @@ export const ProcessShape: RecordShape = {
 const ViewAnswer$ = maker<ViewAnswer>('kind', 'client', 'result')
 const Process$ = maker<Process>('client', 'presence')
 const Restarted$ = maker<Restarted>('kind', 'group')
-const Returns$ = maker<Returns>('kind', 'known', 'group')
+const RejoinWithState$ = maker<RejoinWithState>('kind', 'known', 'group')
 const ToGroup$ = maker<ToGroup>('kind', 'body', 'group')
 const ViewEvent$ = maker<ViewEvent>('kind', 'client', 'position', 'event')
 const ViewDeliver$ = maker<ViewDeliver>('kind', 'client', 'view', 'body', 'node')
@@ -301,8 +294,8 @@ const ViewDropped$ = maker<ViewDropped>('kind', 'client', 'count')
 const FilterMcast$ = maker<Payload>('kind', 'group', 'message')
 const OpenedMcast$ = maker<Payload>('kind', 'group', 'participants', 'message')
 const Multicast$ = maker<Multicast>('kind', 'payload')
-const Heard$ = maker<Heard>('kind', 'message', 'from', 'group')
-const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
+const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
+const FilterTransitional$ = maker<FilterTransitional>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
 const LeaveGroup$ = maker<LeaveGroup>('kind', 'group')
@@ -394,7 +387,7 @@ function react(name: string): Reaction<ViewsWork> {
     .with('Received', () => (x, { body }) => onReceived(x, body as Received))
     .with('Dropped', () => (x, { body }) => onDropped(x, body as Dropped))
     .with('Gone', () => (x, { body }) => onGone(x, body as Gone))
-    .with('Cast', () => (x, { body }) => onCast(x, body as Cast))
+    .with('Cast', () => (x, { body }) => onFilterSend(x, body as FilterSend))
     .with('Deliver', () => onlyFor(
       'payload',
       ['FilterMcast', 'OpenedMcast'],
@@ -408,7 +401,6 @@ function react(name: string): Reaction<ViewsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/views.mu:91 */
 function onViewJoin(x: ViewsWork, { client, group: name2, view: known, opens }: ViewJoin): void {
   const { state } = x
   const result = admission(x, client, name2, known, opens)
@@ -420,11 +412,10 @@ function onViewJoin(x: ViewsWork, { client, group: name2, view: known, opens }: 
     state.evictedFrom = x.wrote(5, without(state.evictedFrom, setOf<string>([group])))
     x.emit(Restarted$({ kind: 'Restarted', group }))
   } else {
-    x.emit(Returns$({ kind: 'Returns', known, group }))
+    x.emit(RejoinWithState$({ kind: 'Returns', known, group }))
   }
 }
 
-/** spec/groups/views.mu:132 */
 function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   const { state } = x
   const group = groupOf(x, client)
@@ -443,7 +434,6 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   }
 }
 
-/** spec/groups/views.mu:140 */
 function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const { state } = x
   if (!x.asked(7, groupOf(x, client) !== null)) return x.refuse(7) // its process is in no group
@@ -455,7 +445,6 @@ function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   } else {}
 }
 
-/** spec/groups/views.mu:159 */
 function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend): void {
   const { state } = x
   const group = groupOf(x, client)
@@ -478,7 +467,6 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   }
 }
 
-/** spec/groups/views.mu:179 */
 function onPublished(x: ViewsWork, { position, event, group }: Published): void {
   const { state } = x
   if (!x.asked(12, get(state.attendees, group) !== null)) return x.refuse(12) // no process is in the group here
@@ -497,7 +485,6 @@ function onPublished(x: ViewsWork, { position, event, group }: Published): void 
   } else {}
 }
 
-/** spec/groups/views.mu:187 */
 function onReceived(x: ViewsWork, { view, body: body2, from: from2, group }: Received): void {
   const { self, state } = x
   if (x.asked(17, from2 === self && has(state.owing, group))) {
@@ -514,7 +501,6 @@ function onReceived(x: ViewsWork, { view, body: body2, from: from2, group }: Rec
   } else {}
 }
 
-/** spec/groups/views.mu:198 */
 function onDropped(x: ViewsWork, { bodies, group }: Dropped): void {
   const { state } = x
   state.owing = x.wrote(22, dropKeys(state.owing, setOf<string>([group])))
@@ -525,7 +511,6 @@ function onDropped(x: ViewsWork, { bodies, group }: Dropped): void {
   } else {}
 }
 
-/** spec/groups/views.mu:203 */
 function onGone(x: ViewsWork, { group }: Gone): void {
   const { state } = x
   if (!x.asked(24, get(state.attendees, group) !== null)) return x.refuse(24) // no leave is pending
@@ -536,8 +521,7 @@ function onGone(x: ViewsWork, { group }: Gone): void {
   } else {}
 }
 
-/** spec/groups/views.mu:210 */
-function onCast(x: ViewsWork, { message, group }: Cast): void {
+function onFilterSend(x: ViewsWork, { message, group }: FilterSend): void {
   const { config, state } = x
   // this node has no first group
   if (!x.asked(26, (group === '' ? config.group : group) !== null)) return x.refuse(26)
@@ -556,7 +540,6 @@ function onCast(x: ViewsWork, { message, group }: Cast): void {
 
 /**
  * Nodes that disagree on the participants, or on whether the group is configured, do not hear each other. Their exchange never ends.
- * (spec/groups/views.mu:216)
  */
 function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   const { config } = x
@@ -564,14 +547,14 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
     if (payload.kind === 'FilterMcast') {
       const { group: name2, message } = payload
       if (x.asked(29, isConfigured(x, name2))) {
-        x.emit(Heard$({ kind: 'Heard', message, from: peer, group: keyOf(x, name2) }))
+        x.emit(FilterDeliver$({ kind: 'Heard', message, from: peer, group: keyOf(x, name2) }))
         break matched
       }
     }
     if (payload.kind === 'OpenedMcast') {
       const { group: name3, participants: listed, message: message2 } = payload
       if (x.asked(30, config.opens && same(listed, config.listed) && name3 !== '' && !isConfigured(x, name3))) {
-        x.emit(Heard$({ kind: 'Heard', message: message2, from: peer, group: name3 }))
+        x.emit(FilterDeliver$({ kind: 'Heard', message: message2, from: peer, group: name3 }))
         break matched
       }
     }
@@ -582,16 +565,12 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/**
- * This machine forwards configuration changes, so that the filter receives them in order with the messages.
- * (spec/groups/views.mu:227)
- */
+/** This machine forwards configuration changes, so that the filter receives them in order with the messages. */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
   if (!x.asked(31, serves(x))) return x.refuse(31) // this node has no group with views
-  x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
+  x.emit(FilterTransitional$({ kind: 'CameAlong', ring, members }))
 }
 
-/** spec/groups/views.mu:231 */
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   const { state } = x
   if (!x.asked(32, serves(x))) return x.refuse(32) // this node has no group with views
@@ -600,7 +579,6 @@ function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
 }
 
-/** spec/groups/views.mu:237 */
 function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   // views are disabled, or the ring is an earlier one
@@ -612,7 +590,6 @@ function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   state.held = x.wrote(37, List.of<Payload>())
 }
 
-/** spec/groups/views.mu:244 */
 function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   const { state } = x
   if (!x.asked(38, serves(x))) return x.refuse(38) // this node has no group with views
@@ -623,10 +600,7 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   } else {}
 }
 
-/**
- * An evicted process leaves without a message, because the other nodes have already excluded it.
- * (spec/groups/views.mu:146)
- */
+/** An evicted process leaves without a message, because the other nodes have already excluded it. */
 function beginLeave(x: ViewsWork, group: string): void {
   const { state } = x
   if (x.asked(0, valueAt(state.attendees, group, '147:8').presence === 'Outcast')) {
@@ -640,51 +614,43 @@ function beginLeave(x: ViewsWork, group: string): void {
   }
 }
 
-/** spec/groups/views.mu:154 */
 function dismiss(x: ViewsWork, group: string): void {
   const { state } = x
   x.emit(ViewLeft$({ kind: 'ViewLeft', client: valueAt(state.attendees, group, '155:27').client }))
   state.attendees = x.wrote(2, dropKeys(state.attendees, setOf<string>([group])))
 }
 
-/** spec/groups/views.mu:79 */
 function keyOf({ config }: ViewsGiven, group: string): string {
   return config.group === group ? '' : group
 }
 
-/** spec/groups/views.mu:80 */
 function isConfigured({ config }: ViewsGiven, group: string): boolean {
   return config.group === group || has(config.further, group)
 }
 
-/** spec/groups/views.mu:81 */
 function serves({ config }: ViewsGiven): boolean {
   return config.group !== null || config.opens
 }
 
-/** spec/groups/views.mu:82 */
 function groupOf({ state }: ViewsReading, client: number): string | null {
   return first(
     new List<string>(pairs(state.attendees).filter(([key, one]) => one.client === client).map(([key, one]) => key)),
   )
 }
 
-/** The first group, as properties read it. (spec/groups/views.mu:85) */
+/** The first group, as properties read it. */
 function ours({ state }: ViewsReading): Process | null {
   return get(state.attendees, '')
 }
 
-/** spec/groups/views.mu:86 */
 function evicted({ state }: ViewsReading): boolean {
   return has(state.evictedFrom, '')
 }
 
-/** spec/groups/views.mu:87 */
 function owed({ state }: ViewsReading): List<number> {
   return get(state.owing, '') ?? List.of<number>()
 }
 
-/** spec/groups/views.mu:106 */
 function admission(x: ViewsReading, client: number, name2: string, known: ViewId | null, opens: boolean): ViewResult {
   const { config, state } = x
   if (!isConfigured(x, name2) && !(opens && config.opens && name2 !== '')) {
@@ -727,7 +693,7 @@ function admission(x: ViewsReading, client: number, name2: string, known: ViewId
 
 /**
  * Checks a join with state. After an eviction only a clean process may join, and the view's lineage cannot have started on a
- * later ring than the current one. (spec/groups/views.mu:127)
+ * later ring than the current one.
  */
 function checkRejoin({ state }: ViewsReading, group: string, view: ViewId): ViewResult {
   const now = state.ring
@@ -735,7 +701,6 @@ function checkRejoin({ state }: ViewsReading, group: string, view: ViewId): View
   return has(state.evictedFrom, group) ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
 }
 
-/** spec/groups/views.mu:172 */
 function capacity({ config }: ViewsGiven, sizes: List<number>, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
@@ -823,7 +788,6 @@ const rules: Rules<ViewsConfig, ViewsState> = {
   draft: (before, write) => produce<ViewsState, Open<ViewsState>>(before, write),
 }
 
-/** spec/groups/views.mu:53 */
 export const Views: Machine<ViewsConfig, ViewsState, {
   hears: ViewJoin
     | ViewLeave
@@ -833,7 +797,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     | Received
     | Dropped
     | Gone
-    | Cast
+    | FilterSend
     | Deliver
     | Transitional
     | Regular
@@ -843,14 +807,14 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     | ViewLeft
     | ViewAnswer
     | Restarted
-    | Returns
+    | RejoinWithState
     | ToGroup
     | ViewEvent
     | ViewDeliver
     | ViewDropped
     | Multicast
-    | Heard
-    | CameAlong
+    | FilterDeliver
+    | FilterTransitional
     | RingInstalled
     | Quorum,
   messages: never,
@@ -858,7 +822,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'groups/views',
-  hash: '7b2477a610bb8fa73720d9b5b10863d5ae977ed3b0ef913665a33a4ff461ab91',
+  hash: $hashes['groups/views.Views'],
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -873,7 +837,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     ReceivedShape,
     DroppedShape,
     GoneShape,
-    CastShape,
+    FilterSendShape,
     DeliverShape,
     TransitionalShape,
     RegularShape,
@@ -886,14 +850,14 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     ViewLeftShape,
     ViewAnswerShape,
     RestartedShape,
-    ReturnsShape,
+    RejoinWithStateShape,
     ToGroupShape,
     ViewEventShape,
     ViewDeliverShape,
     ViewDroppedShape,
     MulticastShape,
-    HeardShape,
-    CameAlongShape,
+    FilterDeliverShape,
+    FilterTransitionalShape,
     RingInstalledShape,
     QuorumShape,
   ],

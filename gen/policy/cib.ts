@@ -5,7 +5,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet } from '../../src/core/value.ts'
 import { type DateExpression, DateExpressionShape, type LocalTime, LocalTimeShape } from '../policy/dates.ts'
-import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } from '../policy/values.ts'
+import { type NameValueSet, NameValueSetShape, type Rule, RuleShape, type Value, ValueShape } from '../policy/values.ts'
 
 /**
  * The scheduler's input: a parsed CIB. A node is referred to by its index in name order. A resource is referred to by its index
@@ -15,40 +15,38 @@ import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } 
 const file = 'spec/policy/cib.mu'
 const { valueAt } = partialOps(file)
 
-/** The variant of a resource. (spec/policy/cib.mu:8) */
-export type Sort = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
+/** The variant of a resource. */
+export type ResourceVariant = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
 
 /**
  * A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are its XML attributes, `blocks` its meta_attributes.
- * (spec/policy/cib.mu:11)
  */
 export type Operation = Rec & {
   readonly name: string
   readonly interval: number
   readonly role: number
   readonly values: SortedMap<string, Value>
-  readonly blocks: List<Block>
+  readonly blocks: List<NameValueSet>
 }
 
-/** spec/policy/cib.mu:13 */
 export type ResourceEntry = Rec & {
   readonly name: string
-  readonly sort: Sort
+  /** variant */ readonly sort: ResourceVariant
   readonly parent: number | null
   readonly members: List<number>
   readonly class: string
   readonly provider: string
   readonly type: string
-  readonly meta: List<Block>
+  readonly meta: List<NameValueSet>
   readonly operations: List<Operation>
 }
 
 /**
  * One entry of operation history (`lrm_rsc_op`). `code` is the agent's exit code and `expected` the expected one, or -1 if
  * unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `isLastFailure` marks the last_failure
- * entry. `source` and `target` are the nodes of a migration. (spec/policy/cib.mu:28)
+ * entry. `source` and `target` are the nodes of a migration.
  */
-export type Outcome = Rec & {
+export type OpHistoryEntry = Rec & {
   readonly task: string
   readonly interval: number
   readonly status: number
@@ -56,25 +54,24 @@ export type Outcome = Rec & {
   readonly expected: number
   readonly call: number
   readonly changed: number | null
-  readonly latest: boolean
+  /** isLastFailure */ readonly latest: boolean
   readonly source: string | null
   readonly target: string | null
-  readonly parameters: Change
+  readonly parameters: ParameterChange
 }
 
 /**
  * How the current parameters compare with an operation's recorded digests: unchanged, different only in private parameters, no
  * digest recorded, changed so that a reload suffices, or changed so that a restart is needed.
- * (spec/policy/cib.mu:44)
  */
-export type Change = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarting'
+export type ParameterChange = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarting'
 
 /**
  * The operation history of a resource on a node, oldest first. `number` is the instance number of a clone instance.
  *
  * Only Muster's controller sets the last two fields (see `cluster/outcomes`). `changedSinceStart` compares the parameters that the resource
  * runs with to the configured ones: it is `None` if they are equal, and `Unrecorded` until they have been compared. `cleanedUp`: an
- * operator has asked for another probe. (spec/policy/cib.mu:51)
+ * operator has asked for another probe.
  */
 export type History = Rec & {
   readonly name: string
@@ -82,16 +79,16 @@ export type History = Rec & {
   readonly class: string
   readonly provider: string
   readonly type: string
-  readonly outcomes: List<Outcome>
-  readonly changedSinceStart: Change | null
+  /** entries */ readonly outcomes: List<OpHistoryEntry>
+  readonly changedSinceStart: ParameterChange | null
   readonly cleanedUp: boolean
 }
 
 /**
  * The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
- * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:64)
+ * only for display: the scheduler adds the counts up.
  */
-export type Failures = Rec & {
+export type FailCountEntry = Rec & {
   readonly name: string
   readonly number: number | null
   readonly count: number
@@ -101,14 +98,14 @@ export type Failures = Rec & {
   readonly reason: string
 }
 
-/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:75) */
+/** A promotion score that an agent has set on a node. */
 export type Promotion = Rec & { readonly name: string; readonly number: number | null; readonly score: number }
 
 /**
  * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
- * not in it; -1: it never was). (spec/policy/cib.mu:79)
+ * not in it; -1: it never was).
  */
-export type Peer = Rec & {
+export type NodeStateEntry = Rec & {
   readonly member: number
   readonly online: number
   readonly join: string
@@ -118,24 +115,22 @@ export type Peer = Rec & {
 
 /**
  * A node with its attributes and status. `failures`, `promotions` and `health` are parsed copies of some of those attributes.
- * (spec/policy/cib.mu:82)
  */
 export type NodeEntry = Rec & {
   readonly name: string
-  readonly permanent: List<Block>
-  readonly transient: List<Block>
-  readonly failures: List<Failures>
+  readonly permanent: List<NameValueSet>
+  readonly transient: List<NameValueSet>
+  readonly failures: List<FailCountEntry>
   readonly promotions: List<Promotion>
   readonly health: List<Value>
-  readonly peer: Peer | null
+  /** nodeState */ readonly peer: NodeStateEntry | null
 }
 
-/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:94) */
-export type Party = Rec & { readonly resource: number; readonly role: number }
+/** One side of a colocation. `role` is 0 if none is given. */
+export type ColocationSide = Rec & { readonly resource: number; readonly role: number }
 
 /**
  * A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
- * (spec/policy/cib.mu:97)
  */
 export type Location = Rec & {
   readonly name: string
@@ -147,22 +142,20 @@ export type Location = Rec & {
   readonly discovery: string
 }
 
-/** spec/policy/cib.mu:98 */
-export type Colocation = Rec & {
+export type ColocationConstraint = Rec & {
   readonly name: string
-  readonly dependent: Party
-  readonly primary: Party
+  readonly dependent: ColocationSide
+  readonly primary: ColocationSide
   readonly score: number
   readonly attribute: string
   readonly influence: boolean | null
 }
 
-/** The `kind` of an ordering constraint. (spec/policy/cib.mu:107) */
-export type Strength = 'Mandatory' | 'Optional' | 'Serialize'
+/** The `kind` of an ordering constraint. */
+export type OrderKind = 'Mandatory' | 'Optional' | 'Serialize'
 
 /**
  * An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
- * (spec/policy/cib.mu:109)
  */
 export type Order = Rec & {
   readonly name: string
@@ -170,7 +163,7 @@ export type Order = Rec & {
   readonly firstTask: string
   readonly next: number
   readonly nextTask: string
-  readonly strength: Strength
+  /** kind */ readonly strength: OrderKind
   readonly symmetrical: boolean | null
   readonly requireAll: boolean
 }
@@ -179,16 +172,15 @@ export type Order = Rec & {
  * An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which matter
  * for a start or promote in the forward and the inverse ordering respectively. Otherwise only `neighbours` are ordered: a sequential
  * set takes part with its member nearest to the other set, and any other set with all its members.
- * (spec/policy/cib.mu:122)
  */
-export type Among = Rec & {
+export type SetOrder = Rec & {
   readonly order: Order
   readonly firstSet: string | null
   readonly nextSet: string | null
   readonly neighbours: boolean
 }
 
-/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:124) */
+/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. */
 export type Ticket = Rec & {
   readonly ticket: string
   readonly resource: number
@@ -198,7 +190,6 @@ export type Ticket = Rec & {
 
 /**
  * All date expressions of a CIB, the resources whose parameters depend on one, and the time at which they were evaluated.
- * (spec/policy/cib.mu:126)
  */
 export type Calendar = Rec & {
   readonly dates: SortedSet<DateExpression>
@@ -206,7 +197,7 @@ export type Calendar = Rec & {
   readonly time: LocalTime
 }
 
-/** The stop or the demotion of all instances of a primitive. (spec/policy/cib.mu:128) */
+/** The stop or the demotion of all instances of a primitive. */
 export type Lowering = Rec & { readonly name: string; readonly task: string }
 
 /**
@@ -216,7 +207,7 @@ export type Lowering = Rec & { readonly name: string; readonly task: string }
  * - `awaits`: for each lowering, those that had to end before it.
  * - `created`: the primitives that the change has added. They may be the deleted ones under other names.
  * - `deferred`: the remaining primitives that may need what the deleted ones occupy.
- * - `tickets`: the tickets on which the deleted ones depended. (spec/policy/cib.mu:136)
+ * - `tickets`: the tickets on which the deleted ones depended.
  */
 export type Deletion = Rec & {
   readonly operations: SortedMap<string, List<Operation>>
@@ -229,39 +220,37 @@ export type Deletion = Rec & {
 /**
  * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
  * its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that a CIB which an earlier release has stored keeps its format.
- * `Deleted` comes first, and only in the controller's replica. (spec/policy/cib.mu:146)
+ * `Deleted` comes first, and only in the controller's replica.
  */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
-  | Rec & { readonly kind: 'Together'; readonly _1: Colocation }
+  | Rec & { readonly kind: 'Together'; readonly _1: ColocationConstraint }
   | Rec & { readonly kind: 'Ordered'; readonly _1: Order }
-  | Rec & { readonly kind: 'OrderedAmong'; readonly _1: Among }
+  | Rec & { readonly kind: 'OrderedAmong'; readonly _1: SetOrder }
   | Rec & { readonly kind: 'Needs'; readonly _1: Ticket }
   | Rec & { readonly kind: 'Unowned'; readonly _1: Ticket }
   | Rec & { readonly kind: 'DateRules'; readonly _1: Calendar }
   | Rec & { readonly kind: 'Deleted'; readonly _1: SortedSet<Deletion> }
 
-/**
- * `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
- * (spec/policy/cib.mu:157)
- */
+/** `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options. */
 export type Cib = Rec & {
   readonly now: number
   readonly quorate: boolean
   readonly panics: boolean
   readonly coordinator: number | null
-  readonly settings: List<Block>
-  readonly resourceDefaults: List<Block>
-  readonly operationDefaults: List<Block>
+  readonly settings: List<NameValueSet>
+  readonly resourceDefaults: List<NameValueSet>
+  readonly operationDefaults: List<NameValueSet>
   readonly nodes: List<NodeEntry>
   readonly resources: List<ResourceEntry>
   readonly constraints: List<Constraint>
   readonly tickets: SortedMap<string, boolean>
 }
 
-export const SortShape: EnumShape = {
+export const ResourceVariantShape: EnumShape = {
   kind: 'enum',
   name: 'Sort',
+  source: 'ResourceVariant',
   cases: [
     { name: 'Primitive', fields: [] },
     { name: 'Group', fields: [] },
@@ -279,7 +268,7 @@ export const OperationShape: RecordShape = {
     { name: 'interval', shape: { kind: 'int' } },
     { name: 'role', shape: { kind: 'int' } },
     { name: 'values', shape: { kind: 'map', key: { kind: 'text' }, of: ValueShape } },
-    { name: 'blocks', shape: { kind: 'list', of: BlockShape } },
+    { name: 'blocks', shape: { kind: 'list', of: NameValueSetShape } },
   ],
 }
 
@@ -289,20 +278,21 @@ export const ResourceEntryShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
-    { name: 'sort', shape: SortShape },
+    { name: 'sort', source: 'variant', shape: ResourceVariantShape },
     { name: 'parent', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'members', shape: { kind: 'list', of: { kind: 'int' } } },
     { name: 'class', shape: { kind: 'text' } },
     { name: 'provider', shape: { kind: 'text' } },
     { name: 'type', shape: { kind: 'text' } },
-    { name: 'meta', shape: { kind: 'list', of: BlockShape } },
+    { name: 'meta', shape: { kind: 'list', of: NameValueSetShape } },
     { name: 'operations', shape: { kind: 'list', of: OperationShape } },
   ],
 }
 
-export const ChangeShape: EnumShape = {
+export const ParameterChangeShape: EnumShape = {
   kind: 'enum',
   name: 'Change',
+  source: 'ParameterChange',
   cases: [
     { name: 'Same', fields: [] },
     { name: 'Secret', fields: [] },
@@ -312,9 +302,10 @@ export const ChangeShape: EnumShape = {
   ],
 }
 
-export const OutcomeShape: RecordShape = {
+export const OpHistoryEntryShape: RecordShape = {
   kind: 'record',
   name: 'Outcome',
+  source: 'OpHistoryEntry',
   tag: false,
   fields: [
     { name: 'task', shape: { kind: 'text' } },
@@ -324,10 +315,10 @@ export const OutcomeShape: RecordShape = {
     { name: 'expected', shape: { kind: 'int' } },
     { name: 'call', shape: { kind: 'int' } },
     { name: 'changed', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'latest', shape: { kind: 'bool' } },
+    { name: 'latest', source: 'isLastFailure', shape: { kind: 'bool' } },
     { name: 'source', shape: { kind: 'option', of: { kind: 'text' } } },
     { name: 'target', shape: { kind: 'option', of: { kind: 'text' } } },
-    { name: 'parameters', shape: ChangeShape },
+    { name: 'parameters', shape: ParameterChangeShape },
   ],
 }
 
@@ -341,15 +332,16 @@ export const HistoryShape: RecordShape = {
     { name: 'class', shape: { kind: 'text' } },
     { name: 'provider', shape: { kind: 'text' } },
     { name: 'type', shape: { kind: 'text' } },
-    { name: 'outcomes', shape: { kind: 'list', of: OutcomeShape } },
-    { name: 'changedSinceStart', shape: { kind: 'option', of: ChangeShape } },
+    { name: 'outcomes', source: 'entries', shape: { kind: 'list', of: OpHistoryEntryShape } },
+    { name: 'changedSinceStart', shape: { kind: 'option', of: ParameterChangeShape } },
     { name: 'cleanedUp', shape: { kind: 'bool' } },
   ],
 }
 
-export const FailuresShape: RecordShape = {
+export const FailCountEntryShape: RecordShape = {
   kind: 'record',
   name: 'Failures',
+  source: 'FailCountEntry',
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
@@ -373,9 +365,10 @@ export const PromotionShape: RecordShape = {
   ],
 }
 
-export const PeerShape: RecordShape = {
+export const NodeStateEntryShape: RecordShape = {
   kind: 'record',
   name: 'Peer',
+  source: 'NodeStateEntry',
   tag: false,
   fields: [
     { name: 'member', shape: { kind: 'int' } },
@@ -392,18 +385,19 @@ export const NodeEntryShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
-    { name: 'permanent', shape: { kind: 'list', of: BlockShape } },
-    { name: 'transient', shape: { kind: 'list', of: BlockShape } },
-    { name: 'failures', shape: { kind: 'list', of: FailuresShape } },
+    { name: 'permanent', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'transient', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'failures', shape: { kind: 'list', of: FailCountEntryShape } },
     { name: 'promotions', shape: { kind: 'list', of: PromotionShape } },
     { name: 'health', shape: { kind: 'list', of: ValueShape } },
-    { name: 'peer', shape: { kind: 'option', of: PeerShape } },
+    { name: 'peer', source: 'nodeState', shape: { kind: 'option', of: NodeStateEntryShape } },
   ],
 }
 
-export const PartyShape: RecordShape = {
+export const ColocationSideShape: RecordShape = {
   kind: 'record',
   name: 'Party',
+  source: 'ColocationSide',
   tag: false,
   fields: [{ name: 'resource', shape: { kind: 'int' } }, { name: 'role', shape: { kind: 'int' } }],
 }
@@ -423,23 +417,25 @@ export const LocationShape: RecordShape = {
   ],
 }
 
-export const ColocationShape: RecordShape = {
+export const ColocationConstraintShape: RecordShape = {
   kind: 'record',
   name: 'Colocation',
+  source: 'ColocationConstraint',
   tag: false,
   fields: [
     { name: 'name', shape: { kind: 'text' } },
-    { name: 'dependent', shape: PartyShape },
-    { name: 'primary', shape: PartyShape },
+    { name: 'dependent', shape: ColocationSideShape },
+    { name: 'primary', shape: ColocationSideShape },
     { name: 'score', shape: { kind: 'int' } },
     { name: 'attribute', shape: { kind: 'text' } },
     { name: 'influence', shape: { kind: 'option', of: { kind: 'bool' } } },
   ],
 }
 
-export const StrengthShape: EnumShape = {
+export const OrderKindShape: EnumShape = {
   kind: 'enum',
   name: 'Strength',
+  source: 'OrderKind',
   cases: [{ name: 'Mandatory', fields: [] }, { name: 'Optional', fields: [] }, { name: 'Serialize', fields: [] }],
 }
 
@@ -453,15 +449,16 @@ export const OrderShape: RecordShape = {
     { name: 'firstTask', shape: { kind: 'text' } },
     { name: 'next', shape: { kind: 'int' } },
     { name: 'nextTask', shape: { kind: 'text' } },
-    { name: 'strength', shape: StrengthShape },
+    { name: 'strength', source: 'kind', shape: OrderKindShape },
     { name: 'symmetrical', shape: { kind: 'option', of: { kind: 'bool' } } },
     { name: 'requireAll', shape: { kind: 'bool' } },
   ],
 }
 
-export const AmongShape: RecordShape = {
+export const SetOrderShape: RecordShape = {
   kind: 'record',
   name: 'Among',
+  source: 'SetOrder',
   tag: false,
   fields: [
     { name: 'order', shape: OrderShape },
@@ -518,11 +515,11 @@ export const ConstraintShape: EnumShape = {
   kind: 'enum',
   name: 'Constraint',
   cases: [
-    { name: 'Places', fields: [{ name: '_1', shape: LocationShape }] },
-    { name: 'Together', fields: [{ name: '_1', shape: ColocationShape }] },
-    { name: 'Ordered', fields: [{ name: '_1', shape: OrderShape }] },
-    { name: 'OrderedAmong', fields: [{ name: '_1', shape: AmongShape }] },
-    { name: 'Needs', fields: [{ name: '_1', shape: TicketShape }] },
+    { name: 'Places', source: 'RscLocation', fields: [{ name: '_1', shape: LocationShape }] },
+    { name: 'Together', source: 'RscColocation', fields: [{ name: '_1', shape: ColocationConstraintShape }] },
+    { name: 'Ordered', source: 'RscOrder', fields: [{ name: '_1', shape: OrderShape }] },
+    { name: 'OrderedAmong', source: 'RscSetOrder', fields: [{ name: '_1', shape: SetOrderShape }] },
+    { name: 'Needs', source: 'RscTicket', fields: [{ name: '_1', shape: TicketShape }] },
     { name: 'Unowned', fields: [{ name: '_1', shape: TicketShape }] },
     { name: 'DateRules', fields: [{ name: '_1', shape: CalendarShape }] },
     { name: 'Deleted', fields: [{ name: '_1', shape: { kind: 'set', of: DeletionShape } }] },
@@ -538,9 +535,9 @@ export const CibShape: RecordShape = {
     { name: 'quorate', shape: { kind: 'bool' } },
     { name: 'panics', shape: { kind: 'bool' } },
     { name: 'coordinator', shape: { kind: 'option', of: { kind: 'int' } } },
-    { name: 'settings', shape: { kind: 'list', of: BlockShape } },
-    { name: 'resourceDefaults', shape: { kind: 'list', of: BlockShape } },
-    { name: 'operationDefaults', shape: { kind: 'list', of: BlockShape } },
+    { name: 'settings', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'resourceDefaults', shape: { kind: 'list', of: NameValueSetShape } },
+    { name: 'operationDefaults', shape: { kind: 'list', of: NameValueSetShape } },
     { name: 'nodes', shape: { kind: 'list', of: NodeEntryShape } },
     { name: 'resources', shape: { kind: 'list', of: ResourceEntryShape } },
     { name: 'constraints', shape: { kind: 'list', of: ConstraintShape } },
@@ -548,7 +545,6 @@ export const CibShape: RecordShape = {
   ],
 }
 
-/** spec/policy/cib.mu:172 */
 export function deletionsIn(cib: Cib): SortedSet<Deletion> {
   const it = first(cib.constraints)
   if (it !== null && it.kind === 'Deleted') {
@@ -558,7 +554,7 @@ export function deletionsIn(cib: Cib): SortedSet<Deletion> {
   return emptySet<Deletion>()
 }
 
-/** The stop and demote operations that a deleted resource had. (spec/policy/cib.mu:178) */
+/** The stop and demote operations that a deleted resource had. */
 export function formerOperations(cib: Cib, name2: string): List<Operation> {
   return first(
     new List<List<Operation>>(
@@ -569,3 +565,23 @@ export function formerOperations(cib: Cib, name2: string): List<Operation> {
   ) ??
     List.of<Operation>()
 }
+
+// The serialised names, for programs that import them.
+export type Sort = ResourceVariant
+export const SortShape = ResourceVariantShape
+export type Outcome = OpHistoryEntry
+export const OutcomeShape = OpHistoryEntryShape
+export type Change = ParameterChange
+export const ChangeShape = ParameterChangeShape
+export type Failures = FailCountEntry
+export const FailuresShape = FailCountEntryShape
+export type Peer = NodeStateEntry
+export const PeerShape = NodeStateEntryShape
+export type Party = ColocationSide
+export const PartyShape = ColocationSideShape
+export type Colocation = ColocationConstraint
+export const ColocationShape = ColocationConstraintShape
+export type Strength = OrderKind
+export const StrengthShape = OrderKindShape
+export type Among = SetOrder
+export const AmongShape = SetOrderShape

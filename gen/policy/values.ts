@@ -16,7 +16,7 @@ const { int, nested } = partialOps(file)
 
 /**
  * A value in lower case, with each interpretation that it permits: as a boolean, a score, a duration in milliseconds, its
- * leading integer (`number`), and a decimal number times 1,000 (`thousandths`). (spec/policy/values.mu:8)
+ * leading integer (`number`), and a decimal number times 1,000 (`thousandths`).
  */
 export type Value = Rec & {
   readonly text: string
@@ -29,16 +29,14 @@ export type Value = Rec & {
 
 /**
  * The `type` of a comparison: string, integer or number. Values that cannot be parsed so are compared as strings.
- * (spec/policy/values.mu:11)
  */
-export type Kind = 'Text' | 'Whole' | 'Decimal'
+export type ComparisonType = 'Text' | 'Whole' | 'Decimal'
 
-/** spec/policy/values.mu:13 */
 export type Test = 'Defined' | 'Undefined' | 'Equal' | 'Unequal' | 'Less' | 'AtMost' | 'More' | 'AtLeast'
 
 /**
  * A rule or expression. `Known` is a constant. `than` is the value to compare with. `Dated` is a date expression with its truth at
- * the scheduler's time, which the CIB reader or the controller sets. (spec/policy/values.mu:17)
+ * the scheduler's time, which the CIB reader or the controller sets.
  */
 export type Rule =
   | Rec & { readonly kind: 'All'; readonly parts: List<Rule> }
@@ -49,7 +47,7 @@ export type Rule =
     readonly name: string
     readonly test: Test
     readonly than: Value
-    readonly as: Kind
+    readonly as: ComparisonType
   }
   | Rec & {
     readonly kind: 'Agent'
@@ -60,11 +58,8 @@ export type Rule =
   | Rec & { readonly kind: 'Operation'; readonly name: string; readonly interval: number | null }
   | Rec & { readonly kind: 'Dated'; readonly expression: DateExpression; readonly holds: boolean }
 
-/**
- * The context in which a rule is evaluated: node attributes, a resource agent and an operation.
- * (spec/policy/values.mu:27)
- */
-export type About = Rec & {
+/** The context in which a rule is evaluated: node attributes, a resource agent and an operation. */
+export type RuleContext = Rec & {
   readonly attributes: SortedMap<string, Value>
   readonly class: string
   readonly provider: string
@@ -73,8 +68,8 @@ export type About = Rec & {
   readonly interval: number
 }
 
-/** A name-value set, which applies if its rule holds. (spec/policy/values.mu:37) */
-export type Block = Rec & { readonly rule: Rule; readonly values: SortedMap<string, Value> }
+/** A name-value set, which applies if its rule holds. */
+export type NameValueSet = Rec & { readonly rule: Rule; readonly values: SortedMap<string, Value> }
 
 export const ValueShape: RecordShape = {
   kind: 'record',
@@ -90,9 +85,10 @@ export const ValueShape: RecordShape = {
   ],
 }
 
-export const KindShape: EnumShape = {
+export const ComparisonTypeShape: EnumShape = {
   kind: 'enum',
   name: 'Kind',
+  source: 'ComparisonType',
   cases: [{ name: 'Text', fields: [] }, { name: 'Whole', fields: [] }, { name: 'Decimal', fields: [] }],
 }
 
@@ -124,7 +120,7 @@ export const RuleShape: EnumShape = {
         { name: 'name', shape: { kind: 'text' } },
         { name: 'test', shape: TestShape },
         { name: 'than', shape: ValueShape },
-        { name: 'as', shape: KindShape },
+        { name: 'as', shape: ComparisonTypeShape },
       ],
     },
     {
@@ -149,9 +145,10 @@ export const RuleShape: EnumShape = {
   ] },
 }
 
-export const AboutShape: RecordShape = {
+export const RuleContextShape: RecordShape = {
   kind: 'record',
   name: 'About',
+  source: 'RuleContext',
   tag: false,
   fields: [
     { name: 'attributes', shape: { kind: 'map', key: { kind: 'text' }, of: ValueShape } },
@@ -163,9 +160,10 @@ export const AboutShape: RecordShape = {
   ],
 }
 
-export const BlockShape: RecordShape = {
+export const NameValueSetShape: RecordShape = {
   kind: 'record',
   name: 'Block',
+  source: 'NameValueSet',
   tag: false,
   fields: [
     { name: 'rule', shape: RuleShape },
@@ -173,10 +171,10 @@ export const BlockShape: RecordShape = {
   ],
 }
 
-const About$ = maker<About>('attributes', 'class', 'provider', 'type', 'operation', 'interval')
+const RuleContext$ = maker<RuleContext>('attributes', 'class', 'provider', 'type', 'operation', 'interval')
 
 /** The empty context. */
-export const emptyContext: About = About$({
+export const emptyContext: RuleContext = RuleContext$({
   attributes: emptyMap<string, Value>(),
   class: '',
   provider: '',
@@ -185,8 +183,7 @@ export const emptyContext: About = About$({
   interval: 0,
 })
 
-/** spec/policy/values.mu:49 */
-export function holds(rule: Rule, context: About): boolean {
+export function holds(rule: Rule, context: RuleContext): boolean {
   return nested(
     () => {
       if (rule.kind === 'All') {
@@ -222,10 +219,7 @@ export function holds(rule: Rule, context: About): boolean {
   )
 }
 
-/**
- * Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built.
- * (spec/policy/values.mu:63)
- */
+/** Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built. */
 export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boolean {
   if (rule.kind === 'Attribute') {
     const { name: name2, test, than, as: as2 } = rule
@@ -234,8 +228,7 @@ export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boole
   return holds(rule, alter(emptyContext, { attributes }))
 }
 
-/** spec/policy/values.mu:68 */
-export function passesTest(value: Value | null, test: Test, than: Value, as2: Kind): boolean {
+export function passesTest(value: Value | null, test: Test, than: Value, as2: ComparisonType): boolean {
   if (value === null) return test === 'Undefined' || test === 'Unequal'
   if (test === 'Defined') return true
   if (test === 'Undefined') return false
@@ -247,8 +240,8 @@ export function passesTest(value: Value | null, test: Test, than: Value, as2: Ki
   return compareValues(value, than, as2) >= 0
 }
 
-/** Compares two values; the result is negative if `a` is less. (spec/policy/values.mu:83) */
-export function compareValues(a: Value, b: Value, as2: Kind): number {
+/** Compares two values; the result is negative if `a` is less. */
+export function compareValues(a: Value, b: Value, as2: ComparisonType): number {
   const x2: number | null = (as2 === 'Whole' ? a.number : as2 === 'Decimal' ? a.thousandths : null) as number | null
   const y: number | null = (as2 === 'Whole' ? b.number : as2 === 'Decimal' ? b.thousandths : null) as number | null
   if (x2 !== null && y !== null) {
@@ -257,11 +250,8 @@ export function compareValues(a: Value, b: Value, as2: Kind): number {
   return a.text === b.text ? 0 : compare(a.text, b.text) < 0 ? -1 : 1
 }
 
-/**
- * Merges the sets whose rules hold. The first set that defines a name gives its value.
- * (spec/policy/values.mu:91)
- */
-export function merged(valueSets: List<Block>, context: About): SortedMap<string, Value> {
+/** Merges the sets whose rules hold. The first set that defines a name gives its value. */
+export function merged(valueSets: List<NameValueSet>, context: RuleContext): SortedMap<string, Value> {
   let all: SortedMap<string, Value> = emptyMap<string, Value>()
   for (const valueSet of valueSets.items) {
     if (holds(valueSet.rule, context)) {
@@ -271,10 +261,7 @@ export function merged(valueSets: List<Block>, context: About): SortedMap<string
   return all
 }
 
-/**
- * Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`.
- * (spec/policy/values.mu:100)
- */
+/** Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`. */
 export function utilizationOf(values: SortedMap<string, Value>): SortedMap<string, number> {
   return mapOf<string, number>(
     pairs(values).filter(
@@ -285,7 +272,7 @@ export function utilizationOf(values: SortedMap<string, Value>): SortedMap<strin
 
 /**
  * Reads a boolean, with a default. `scoreValue`, `durationValue` (in milliseconds) and `textValue` (as text) do the same for their
- * types. (spec/policy/values.mu:105)
+ * types.
  */
 export function boolValue(values: SortedMap<string, Value>, name2: string, otherwise: boolean): boolean {
   const v = get(values, name2)
@@ -293,23 +280,28 @@ export function boolValue(values: SortedMap<string, Value>, name2: string, other
   return otherwise
 }
 
-/** spec/policy/values.mu:110 */
 export function scoreValue(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.score ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:115 */
 export function durationValue(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.ms ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:120 */
 export function textValue(values: SortedMap<string, Value>, name2: string, otherwise: string): string {
   const v = get(values, name2)
   if (v !== null) return v.text
   return otherwise
 }
+
+// The serialised names, for programs that import them.
+export type Kind = ComparisonType
+export const KindShape = ComparisonTypeShape
+export type About = RuleContext
+export const AboutShape = RuleContextShape
+export type Block = NameValueSet
+export const BlockShape = NameValueSetShape

@@ -5,7 +5,7 @@ import { alter, dropKeys, emptyMap, emptySet, get, has, only, put, size, union, 
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type List, type Rec, type SortedMap, type SortedSet, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Place, PlaceShape, precedes } from '../satellite/satellite.ts'
+import { type SequenceNumber, SequenceNumberShape, precedes } from '../satellite/satellite.ts'
 import { type GroupPid, GroupPidShape, type Payload, PayloadShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
@@ -18,21 +18,20 @@ const { div, int, itemAt, round, valueAt } = partialOps(file)
 
 /**
  * The group membership of ring members and satellites: the processes of each node, and the nodes with a process in each group.
- * (spec/satellite/event-log.mu:8)
  */
 export type Directory = Rec & {
   readonly byNode: SortedMap<NodeId, SortedSet<GroupPid>>
   readonly byGroup: SortedMap<string, SortedSet<NodeId>>
 }
 
-/** An event for satellites. (spec/satellite/event-log.mu:11) */
-export type News =
+/** An event for satellites. */
+export type LogEvent =
   | Rec & {
     readonly kind: 'Said'
     readonly payload: Payload
     readonly from: NodeId
     readonly number: number
-    readonly born: Place | null
+    /** firstEpoch */ readonly born: SequenceNumber | null
     readonly audience: SortedSet<NodeId>
   }
   | Rec & {
@@ -49,8 +48,8 @@ export type News =
     readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
   }
 
-/** An event with its sequence number. (spec/satellite/event-log.mu:25) */
-export type Entry = Rec & { readonly place: Place; readonly news: News }
+/** An event with its sequence number. */
+export type Entry = Rec & { /** sequence */ readonly place: SequenceNumber; /** event */ readonly news: LogEvent }
 
 export const DirectoryShape: RecordShape = {
   kind: 'record',
@@ -62,17 +61,19 @@ export const DirectoryShape: RecordShape = {
   ],
 }
 
-export const NewsShape: EnumShape = {
+export const LogEventShape: EnumShape = {
   kind: 'enum',
   name: 'News',
+  source: 'LogEvent',
   cases: [
     {
       name: 'Said',
+      source: 'GroupDelivery',
       fields: [
         { name: 'payload', shape: PayloadShape },
         { name: 'from', shape: { kind: 'node' } },
         { name: 'number', shape: { kind: 'int' } },
-        { name: 'born', shape: { kind: 'option', of: PlaceShape } },
+        { name: 'born', source: 'firstEpoch', shape: { kind: 'option', of: SequenceNumberShape } },
         { name: 'audience', shape: { kind: 'set', of: { kind: 'node' } } },
       ],
     },
@@ -86,6 +87,7 @@ export const NewsShape: EnumShape = {
     },
     {
       name: 'Introduced',
+      source: 'JoinSnapshot',
       fields: [
         { name: 'satellite', shape: { kind: 'node' } },
         { name: 'ring', shape: RingShape },
@@ -100,25 +102,25 @@ export const EntryShape: RecordShape = {
   kind: 'record',
   name: 'Entry',
   tag: false,
-  fields: [{ name: 'place', shape: PlaceShape }, { name: 'news', shape: NewsShape }],
+  fields: [
+    { name: 'place', source: 'sequence', shape: SequenceNumberShape },
+    { name: 'news', source: 'event', shape: LogEventShape },
+  ],
 }
 
-/** spec/satellite/event-log.mu:27 */
 export function groupsOf(processes: SortedSet<GroupPid>): SortedSet<string> {
   return setOf<string>(processes.items.map(p => p.group))
 }
 
-/** spec/satellite/event-log.mu:28 */
 export function processesOf(directory: Directory, node: NodeId): SortedSet<GroupPid> {
   return get(directory.byNode, node) ?? emptySet<GroupPid>()
 }
 
-/** spec/satellite/event-log.mu:29 */
 export function nodesIn(directory: Directory, group: string): SortedSet<NodeId> {
   return get(directory.byGroup, group) ?? emptySet<NodeId>()
 }
 
-/** Replaces a node's processes. (spec/satellite/event-log.mu:32) */
+/** Replaces a node's processes. */
 export function withProcesses(directory: Directory, node: NodeId, processes: SortedSet<GroupPid>): Directory {
   if (same(processes, processesOf(directory, node))) {
     return directory
@@ -145,7 +147,7 @@ export function withProcesses(directory: Directory, node: NodeId, processes: Sor
   return result
 }
 
-/** The membership of these groups. (spec/satellite/event-log.mu:53) */
+/** The membership of these groups. */
 export function processesIn(directory: Directory, groups: SortedSet<string>): SortedMap<NodeId, SortedSet<GroupPid>> {
   let nodes: SortedSet<NodeId> = emptySet<NodeId>()
   for (const group of groups.items) {
@@ -158,7 +160,7 @@ export function processesIn(directory: Directory, groups: SortedSet<string>): So
 
 /**
  * The processes that are in these groups. Usually that is all of them, and returning `processes` itself lets logged snapshots share the
- * set. (spec/satellite/event-log.mu:61)
+ * set.
  */
 export function within_(processes: SortedSet<GroupPid>, groups: SortedSet<string>): SortedSet<GroupPid> {
   return processes.items.every(p => has(groups, p.group)) ? processes : only(processes, p2 => has(groups, p2.group))
@@ -166,7 +168,6 @@ export function within_(processes: SortedSet<GroupPid>, groups: SortedSet<string
 
 /**
  * Partitions satellites by their sets of groups, so that each distinct `GroupSnapshot` is built and encoded once.
- * (spec/satellite/event-log.mu:65)
  */
 export function byGroups(
   directory: Directory,
@@ -180,7 +181,6 @@ export function byGroups(
   return partition
 }
 
-/** spec/satellite/event-log.mu:74 */
 export function groupOf(payload: Payload): string | null {
   if (payload.kind === 'ProcJoin') {
     const { group } = payload
@@ -201,19 +201,13 @@ export function groupOf(payload: Payload): string | null {
   return null
 }
 
-/**
- * Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
- * (spec/satellite/event-log.mu:83)
- */
+/** Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use. */
 export function isRelayed(payload: Payload): boolean {
   return groupOf(payload) !== null || payload.kind === 'Note'
 }
 
-/**
- * The payload size of an event, in bytes. All events but group messages and their fragments count as 0.
- * (spec/satellite/event-log.mu:86)
- */
-export function weightOf(event: News): number {
+/** The payload size of an event, in bytes. All events but group messages and their fragments count as 0. */
+export function weightOf(event: LogEvent): number {
   if (event.kind === 'Said' && event.payload.kind === 'GroupMcast') {
     const bytes = event.payload.size
     return bytes
@@ -225,8 +219,8 @@ export function weightOf(event: News): number {
   return 0
 }
 
-/** The number of entries up to and including `sequence`, by binary search. (spec/satellite/event-log.mu:93) */
-export function countUpTo(entries: List<Entry>, sequence: Place): number {
+/** The number of entries up to and including `sequence`, by binary search. */
+export function countUpTo(entries: List<Entry>, sequence: SequenceNumber): number {
   let low: number = 0
   let high: number = size(entries)
   for (let turn = 0; low < high; turn++) {
@@ -241,8 +235,8 @@ export function countUpTo(entries: List<Entry>, sequence: Place): number {
   return low
 }
 
-/** Whether the satellite is a recipient of the event. (spec/satellite/event-log.mu:104) */
-export function isFor(event: News, satellite: NodeId): boolean {
+/** Whether the satellite is a recipient of the event. */
+export function isFor(event: LogEvent, satellite: NodeId): boolean {
   if (event.kind === 'Said') {
     const { audience } = event
     return has(audience, satellite)
@@ -251,3 +245,7 @@ export function isFor(event: News, satellite: NodeId): boolean {
   const { satellite: joiner } = event
   return joiner === satellite
 }
+
+// The serialised names, for programs that import them.
+export type News = LogEvent
+export const NewsShape = LogEventShape

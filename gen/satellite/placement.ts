@@ -11,12 +11,16 @@ import { List, type Rec, type SortedMap, type SortedSet, setOf } from '../../src
 const file = 'spec/satellite/placement.mu'
 const { div, int, valueAt } = partialOps(file)
 
-/** For each parent, the number of satellites assigned to it, and its limit. (spec/satellite/placement.mu:7) */
-export type Room = Rec & { readonly load: SortedMap<NodeId, number>; readonly capacity: SortedMap<NodeId, number> }
+/** For each parent, the number of satellites assigned to it, and its limit. */
+export type ParentLoads = Rec & {
+  readonly load: SortedMap<NodeId, number>
+  readonly capacity: SortedMap<NodeId, number>
+}
 
-export const RoomShape: RecordShape = {
+export const ParentLoadsShape: RecordShape = {
   kind: 'record',
   name: 'Room',
+  source: 'ParentLoads',
   tag: false,
   fields: [
     { name: 'load', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
@@ -27,11 +31,8 @@ export const RoomShape: RecordShape = {
 /** The capacity of a parent that has no limit. */
 export const unlimited: number = 1000000
 
-/**
- * A parent's utilisation with `more` further satellites, in millionths of its capacity.
- * (spec/satellite/placement.mu:10)
- */
-export function utilisation(loads: Room, parent: NodeId, more: number): number {
+/** A parent's utilisation with `more` further satellites, in millionths of its capacity. */
+export function utilisation(loads: ParentLoads, parent: NodeId, more: number): number {
   return div(
     int(int(valueAt(loads.load, parent, '11:4') + more, '11:4') * unlimited, '11:3'),
     valueAt(loads.capacity, parent, '11:47'),
@@ -39,16 +40,15 @@ export function utilisation(loads: Room, parent: NodeId, more: number): number {
   )
 }
 
-/** The parents that have free capacity. (spec/satellite/placement.mu:14) */
-export function withFreeCapacity(loads: Room, among2: SortedSet<NodeId>): SortedSet<NodeId> {
+/** The parents that have free capacity. */
+export function withFreeCapacity(loads: ParentLoads, among2: SortedSet<NodeId>): SortedSet<NodeId> {
   return only(among2, p => valueAt(loads.load, p, '15:28') < valueAt(loads.capacity, p, '15:44'))
 }
 
 /**
  * Among the parents with free capacity: the most preferred, or else the least utilised, with ties going to the lowest id.
- * (spec/satellite/placement.mu:18)
  */
-export function chooseParent(loads: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
+export function chooseParent(loads: ParentLoads, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
   const free = withFreeCapacity(loads, among2)
   return first(
     concat(
@@ -61,10 +61,9 @@ export function chooseParent(loads: Room, among2: SortedSet<NodeId>, prefers: Li
 /**
  * The parent to which a satellite should move from `holder`, if any. It moves if `holder` is not eligible or is over capacity, or if a
  * more preferred parent is available. If `holder` is not a preferred parent, it also moves to one that would still be less utilised.
- * (spec/satellite/placement.mu:25)
  */
 export function betterParent(
-  loads: Room,
+  loads: ParentLoads,
   among2: SortedSet<NodeId>,
   prefers: List<NodeId>,
   holder: NodeId,
@@ -93,3 +92,7 @@ export function betterParent(
     return null
   }
 }
+
+// The serialised names, for programs that import them.
+export type Room = ParentLoads
+export const RoomShape = ParentLoadsShape

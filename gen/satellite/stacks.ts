@@ -16,7 +16,14 @@ import {
 } from '../../src/core/reduce.ts'
 import { type List, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Tell, TellShape, type Told, ToldShape, type Word } from '../satellite/messages.ts'
+import { $hashes } from '../hashes.ts'
+import {
+  type ParentDeliver,
+  ParentDeliverShape,
+  type ParentMessage,
+  type ParentMulticast,
+  ParentMulticastShape,
+} from '../satellite/messages.ts'
 import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payload } from '../totem/types.ts'
 
 /**
@@ -29,27 +36,22 @@ const file = 'spec/satellite/stacks.mu'
 
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
 const Multicast$ = maker<Multicast>('kind', 'payload')
-const Told$ = maker<Told>('kind', 'word', 'from')
+const ParentDeliver$ = maker<ParentDeliver>('kind', 'word', 'from')
 
 /**
  * The process group of the parents' messages. No process joins it, so corosync orders its messages but delivers them to no client.
  */
 export const parents: string = 'muster-satellites'
 
-/**
- * Encodes a message between parents. `read` decodes one, and returns an empty list for invalid bytes.
- * (spec/satellite/stacks.mu:19)
- */
-export function written(word: Word): string {
+/** Encodes a message between parents. `read` decodes one, and returns an empty list for invalid bytes. */
+export function written(word: ParentMessage): string {
   return external('satellite/stacks.written', word)
 }
 
-/** spec/satellite/stacks.mu:20 */
-export function read(body2: string): List<Word> {
+export function read(body2: string): List<ParentMessage> {
   return external('satellite/stacks.read', body2)
 }
 
-/** spec/satellite/stacks.mu:21 */
 export function sizeOf(body2: string): number {
   return external('satellite/stacks.sizeOf', body2)
 }
@@ -82,13 +84,12 @@ function copy(state: ParentWordsState): Open<ParentWordsState> {
 function react(name: string): Reaction<ParentWordsWork> {
   return match<string, Reaction<ParentWordsWork>>(name)
     .with('start', () => () => {})
-    .with('Tell', () => (x, { body }) => onTell(x, body as Tell))
+    .with('Tell', () => (x, { body }) => onParentMulticast(x, body as ParentMulticast))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/stacks.mu:28 */
-function onTell(x: ParentWordsWork, { word: content }: Tell): void {
+function onParentMulticast(x: ParentWordsWork, { word: content }: ParentMulticast): void {
   const body2 = written(content)
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -96,14 +97,13 @@ function onTell(x: ParentWordsWork, { word: content }: Tell): void {
   }))
 }
 
-/** spec/satellite/stacks.mu:32 */
 function onDeliver(x: ParentWordsWork, { payload, from: peer }: Deliver): void {
   if (!x.asked(0, payload.kind === 'GroupMcast')) return x.refuse(0) // the message is not for the parents' group
   if (payload.kind === 'GroupMcast') {
     const { group, body: body2 } = payload
     if (!x.asked(1, group === parents)) return x.refuse(1) // the message is not for the parents' group
     for (const content of read(body2).items) {
-      x.emit(Told$({ kind: 'Told', word: content, from: peer }))
+      x.emit(ParentDeliver$({ kind: 'Told', word: content, from: peer }))
     }
   } else {}
 }
@@ -126,24 +126,24 @@ const rules: Rules<ParentWordsConfig, ParentWordsState> = {
   draft: (before, write) => produce<ParentWordsState, Open<ParentWordsState>>(before, write),
 }
 
-/** Carries the messages between parents as CPG multicasts. (spec/satellite/stacks.mu:27) */
+/** Carries the messages between parents as CPG multicasts. */
 export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
-  hears: Tell | Deliver,
-  emits: Multicast | Told,
+  hears: ParentMulticast | Deliver,
+  emits: Multicast | ParentDeliver,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: '5e087454d83fc84dccebe624984f8a87d9eced77d58394001920078580366361',
+  hash: $hashes['satellite/stacks.ParentWords'],
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [TellShape, DeliverShape],
+  hears: [ParentMulticastShape, DeliverShape],
   sends: [],
-  emits: [MulticastShape, ToldShape],
+  emits: [MulticastShape, ParentDeliverShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

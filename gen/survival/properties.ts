@@ -4,14 +4,21 @@ import { append, concat, emptySet, has, keysOf, pairs, size, toList, union, with
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
-import { type Deed, DeedShape } from '../cluster/steps.ts'
+import { type StepCommand, StepCommandShape } from '../cluster/steps.ts'
 import { taskStart } from '../policy/ocf.ts'
 import { lacksFenceDevice, optionsOf } from '../policy/unpack/options.ts'
 import { type Event, isRepair } from '../survival/faults.ts'
 import { type Fencer, kills, races } from '../survival/fencer.ts'
-import { type Bar, type Cause, type Goal, type Lack, LackShape } from '../survival/lacks.ts'
-import { type Copy, type Request, RequestShape, interrupted } from '../survival/reaction.ts'
-import { type Defect, DefectShape, type Situation, SituationShape, members, ringNodes } from '../survival/situation.ts'
+import { type Cause, type Goal, type NodeObstacle, type Outage, OutageShape } from '../survival/lacks.ts'
+import { type FencingRequest, FencingRequestShape, type ResourceOnNode, interrupted } from '../survival/reaction.ts'
+import {
+  type ClusterState,
+  ClusterStateShape,
+  type Defect,
+  DefectShape,
+  members,
+  ringNodes,
+} from '../survival/situation.ts'
 import { type Service, type Survey, SurveyShape } from '../survival/survey.ts'
 
 /**
@@ -23,27 +30,23 @@ const { itemAt, valueAt } = partialOps(file)
 
 /**
  * How the reaction to an event ends. The cluster becomes quiescent, waits for fencing that no device can perform, or loops. In a loop,
- * it repeats the actions `again`, and meets the defects `failed` each time. (spec/survival/properties.mu:15)
+ * it repeats the actions `again`, and meets the defects `failed` each time.
  */
-export type Finish =
+export type ReactionEnd =
   | Rec & { readonly kind: 'Rests' }
-  | Rec & { readonly kind: 'Waits'; readonly unanswered: SortedSet<Request> }
-  | Rec & { readonly kind: 'Loops'; readonly again: List<Deed>; readonly failed: SortedSet<Defect> }
+  | Rec & { readonly kind: 'Waits'; readonly unanswered: SortedSet<FencingRequest> }
+  | Rec & { readonly kind: 'Loops'; readonly again: List<StepCommand>; readonly failed: SortedSet<Defect> }
 
-/**
- * A cluster after it has reacted to an event, with the actions that it executed.
- * (spec/survival/properties.mu:21)
- */
-export type Scene = Rec & {
-  readonly at: Situation
+/** A cluster after it has reacted to an event, with the actions that it executed. */
+export type ReactionResult = Rec & {
+  /** cluster */ readonly at: ClusterState
   readonly survey: Survey
-  readonly finish: Finish
-  readonly done: List<Deed>
+  readonly finish: ReactionEnd
+  readonly done: List<StepCommand>
 }
 
-/** spec/survival/properties.mu:28 */
 export type Violation =
-  | Rec & { readonly kind: 'Stranded'; readonly lack: Lack }
+  | Rec & { readonly kind: 'Stranded'; readonly lack: Outage }
   | Rec & {
     readonly kind: 'Unfenceable'
     readonly host: number
@@ -60,31 +63,37 @@ export type Violation =
   | Rec & { readonly kind: 'Overlaps'; readonly name: string }
   | Rec & { readonly kind: 'FenceRace' }
 
-export const FinishShape: EnumShape = {
+export const ReactionEndShape: EnumShape = {
   kind: 'enum',
   name: 'Finish',
+  source: 'ReactionEnd',
   cases: [
-    { name: 'Rests', fields: [] },
-    { name: 'Waits', fields: [{ name: 'unanswered', shape: { kind: 'set', of: RequestShape } }] },
+    { name: 'Rests', source: 'BecomesQuiescent', fields: [] },
+    {
+      name: 'Waits',
+      source: 'AwaitsFencing',
+      fields: [{ name: 'unanswered', shape: { kind: 'set', of: FencingRequestShape } }],
+    },
     {
       name: 'Loops',
       fields: [
-        { name: 'again', shape: { kind: 'list', of: DeedShape } },
+        { name: 'again', shape: { kind: 'list', of: StepCommandShape } },
         { name: 'failed', shape: { kind: 'set', of: DefectShape } },
       ],
     },
   ],
 }
 
-export const SceneShape: RecordShape = {
+export const ReactionResultShape: RecordShape = {
   kind: 'record',
   name: 'Scene',
+  source: 'ReactionResult',
   tag: false,
   fields: [
-    { name: 'at', shape: SituationShape },
+    { name: 'at', source: 'cluster', shape: ClusterStateShape },
     { name: 'survey', shape: SurveyShape },
-    { name: 'finish', shape: FinishShape },
-    { name: 'done', shape: { kind: 'list', of: DeedShape } },
+    { name: 'finish', shape: ReactionEndShape },
+    { name: 'done', shape: { kind: 'list', of: StepCommandShape } },
   ],
 }
 
@@ -92,7 +101,7 @@ export const ViolationShape: EnumShape = {
   kind: 'enum',
   name: 'Violation',
   cases: [
-    { name: 'Stranded', fields: [{ name: 'lack', shape: LackShape }] },
+    { name: 'Stranded', fields: [{ name: 'lack', shape: OutageShape }] },
     {
       name: 'Unfenceable',
       fields: [
@@ -119,7 +128,7 @@ const Restless$ = maker<Violation>('kind', 'name')
 const Stranded$ = maker<Violation>('kind', 'lack')
 const Doubled$ = maker<Violation>('kind', 'name')
 const Disabled$ = maker<Cause>('kind')
-const Rests$ = maker<Finish>('kind')
+const BecomesQuiescent$ = maker<ReactionEnd>('kind')
 const FailuresExpire$ = maker<Event>('kind')
 const Flaps$ = maker<Violation>('kind', 'name')
 const Restarted$ = maker<Violation>('kind', 'name')
@@ -130,9 +139,9 @@ const Overlaps$ = maker<Violation>('kind', 'name')
 
 /**
  * The violations in a single result. `start` is the survey before the first fault, if a fault has occurred. An outage that existed then
- * is not reported again. (spec/survival/properties.mu:51)
+ * is not reported again.
  */
-export function violationsIn(result: Scene, start: Survey | null): List<Violation> {
+export function violationsIn(result: ReactionResult, start: Survey | null): List<Violation> {
   const it = result.finish
   if (it.kind === 'Waits') {
     const { unanswered } = it
@@ -166,7 +175,6 @@ export function violationsIn(result: Scene, start: Survey | null): List<Violatio
   )
 }
 
-/** spec/survival/properties.mu:74 */
 export function multipleActive(survey: Survey): List<Violation> {
   return new List<Violation>(
     pairs(survey.services).filter(([name2, s]) => !s.cloned && size(s.hosts) > 1).map(
@@ -175,7 +183,7 @@ export function multipleActive(survey: Survey): List<Violation> {
   )
 }
 
-/** Whether the primitive runs, or is promoted, as the goal requires. (spec/survival/properties.mu:78) */
+/** Whether the primitive runs, or is promoted, as the goal requires. */
 export function isMet(survey: Survey, goal: Goal): boolean {
   return !survey.lacks.items.some(l => l.goal.name === goal.name && (goal.leads || !l.goal.leads)) &&
     size(
@@ -186,20 +194,16 @@ export function isMet(survey: Survey, goal: Goal): boolean {
       0
 }
 
-/**
- * Whether an outage is unintended: the resource is not disabled, or other resources are down because of it.
- * (spec/survival/properties.mu:84)
- */
-export function isUnintended(outage: Lack): boolean {
+/** Whether an outage is unintended: the resource is not disabled, or other resources are down because of it. */
+export function isUnintended(outage: Outage): boolean {
   return !same(outage.cause, Disabled$({ kind: 'Disabled' })) || size(outage.followers) !== 0
 }
 
 /**
  * Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
  * alone during maintenance. `auxiliary` resources are fence devices and connections; a `Blocked` one is active but cannot be recovered.
- * (spec/survival/properties.mu:88)
  */
-export function isAvoidable(result: Scene, outage: Lack): boolean {
+export function isAvoidable(result: ReactionResult, outage: Outage): boolean {
   const service = valueAt(result.survey.services, outage.goal.name, '89:17')
   if (service.auxiliary || !service.critical || size(result.at.maintenance) !== 0) {
     return false
@@ -214,11 +218,8 @@ export function isAvoidable(result: Scene, outage: Lack): boolean {
   return false
 }
 
-/**
- * Whether the resource, or one that it must be colocated with, really cannot run on the node.
- * (spec/survival/properties.mu:100)
- */
-export function isDefective(result: Scene, blocked: Bar): boolean {
+/** Whether the resource, or one that it must be colocated with, really cannot run on the node. */
+export function isDefective(result: ReactionResult, blocked: NodeObstacle): boolean {
   const it = blocked.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
@@ -229,8 +230,8 @@ export function isDefective(result: Scene, blocked: Bar): boolean {
   return result.at.defects.items.some(d2 => d2.host === blocked.host)
 }
 
-/** Whether the obstacle disappears when the failure-timeout expires. (spec/survival/properties.mu:108) */
-export function obstacleExpires(result: Scene, blocked: Bar): boolean {
+/** Whether the obstacle disappears when the failure-timeout expires. */
+export function obstacleExpires(result: ReactionResult, blocked: NodeObstacle): boolean {
   const it = blocked.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
@@ -241,10 +242,10 @@ export function obstacleExpires(result: Scene, blocked: Bar): boolean {
 
 /**
  * The resources that were interrupted although the event did not affect them. `Moved` and `Restarted` are reported only if
- * `muster check` finds a change of the configuration that avoids them. (spec/survival/properties.mu:117)
+ * `muster check` finds a change of the configuration that avoids them.
  */
-export function disturbances(was: Scene, event: Event, now: Scene): List<Violation> {
-  if (!same(now.finish, Rests$({ kind: 'Rests' })) ||
+export function disturbances(was: ReactionResult, event: Event, now: ReactionResult): List<Violation> {
+  if (!same(now.finish, BecomesQuiescent$({ kind: 'Rests' })) ||
     !was.at.cib.quorate ||
     !now.at.cib.quorate ||
     !same(unmetGoals(was.survey), unmetGoals(now.survey))) {
@@ -275,18 +276,14 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   return toList(all)
 }
 
-/** spec/survival/properties.mu:142 */
 export function unmetGoals(survey: Survey): SortedSet<Goal> {
   return setOf<Goal>(
     survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '143:46').auxiliary).map(l => l.goal),
   )
 }
 
-/**
- * Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role.
- * (spec/survival/properties.mu:146)
- */
-export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolean): boolean {
+/** Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role. */
+export function isBystander(survey: Survey, event: Event, c: ResourceOnNode, stays: boolean): boolean {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
     return c.host !== h
@@ -305,28 +302,30 @@ export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolea
 
 /**
  * Whether the reaction of the isolated node `h` matters: the others do not kill it, or it may kill them first. `others` is their state
- * before they react. (spec/survival/properties.mu:157)
+ * before they react.
  */
-export function mayKeepRunning(fencer: Fencer, others: Situation, h: number): boolean {
+export function mayKeepRunning(fencer: Fencer, others: ClusterState, h: number): boolean {
   return has(ringNodes(others.cib), h) &&
     !lacksFenceDevice(optionsOf(others.cib)) &&
     (!isKilled(fencer, others, h) || size(members(others.cib)) === 1)
 }
 
-/**
- * Whether the partition `side` is allowed to fence the node, and its devices really stop it.
- * (spec/survival/properties.mu:163)
- */
-export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
+/** Whether the partition `side` is allowed to fence the node, and its devices really stop it. */
+export function isKilled(fencer: Fencer, side: ClusterState, h: number): boolean {
   const options = optionsOf(side.cib)
   return options.fencing && (options.quorate || options.policy === 'Ignore') && kills(fencer, side, h)
 }
 
 /**
  * The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.
- * (spec/survival/properties.mu:169)
  */
-export function splitViolations(fencer: Fencer, was: Scene, h: number, others: Scene, alone: Scene): List<Violation> {
+export function splitViolations(
+  fencer: Fencer,
+  was: ReactionResult,
+  h: number,
+  others: ReactionResult,
+  alone: ReactionResult,
+): List<Violation> {
   const isFenced = isKilled(fencer, others.at, h)
   const fencesOthers = members(others.at.cib).items.every(n => isKilled(fencer, alone.at, n))
   if (isFenced || fencesOthers) {
@@ -347,17 +346,14 @@ export function splitViolations(fencer: Fencer, was: Scene, h: number, others: S
   return all
 }
 
-/**
- * The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started.
- * (spec/survival/properties.mu:195)
- */
+/** The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started. */
 export function exclusiveHosts(service: Service): SortedSet<number> {
   return service.cloned ? service.leaders : service.hosts
 }
 
 /**
  * The fault budget below which a violation is not reported. Some single events amount to two faults: a split in which both nodes are
- * fenced, and a failure followed by a failed recovery. (spec/survival/properties.mu:199)
+ * fenced, and a failure followed by a failed recovery.
  */
 export function minimumFaults(violation: Violation, events: List<Event>): number {
   return same(violation, FenceRace$({ kind: 'FenceRace' })) ||
@@ -365,3 +361,9 @@ export function minimumFaults(violation: Violation, events: List<Event>): number
     ? 2
     : 0
 }
+
+// The serialised names, for programs that import them.
+export type Finish = ReactionEnd
+export const FinishShape = ReactionEndShape
+export type Scene = ReactionResult
+export const SceneShape = ReactionResultShape

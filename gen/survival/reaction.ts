@@ -25,9 +25,9 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { isActionEntry, runs } from '../cluster/history-entries.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Job,
-  type Own,
+  type NodeHistory,
   historyOf,
   isProbe,
   nodeHistoryOf,
@@ -40,8 +40,8 @@ import {
   withoutMonitor,
 } from '../cluster/outcomes.ts'
 import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
-import { type Deed, DeedShape, type Step, StepShape, readySteps, stepsIn } from '../cluster/steps.ts'
-import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
+import { type Step, type StepCommand, StepCommandShape, StepShape, readySteps, stepsIn } from '../cluster/steps.ts'
+import type { Cib, FailCountEntry, History, Promotion } from '../policy/cib.ts'
 import {
   exitError,
   exitOk,
@@ -55,15 +55,15 @@ import {
   taskStop,
 } from '../policy/ocf.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
-import type { Work_ } from '../policy/state.ts'
+import type { SchedulerState } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import { boolValue, emptyContext, merged } from '../policy/values.ts'
 import { type Fencer, confirms } from '../survival/fencer.ts'
 import {
+  type ClusterState,
+  ClusterStateShape,
   type Defect,
   DefectShape,
-  type Situation,
-  SituationShape,
   kindOf,
   updateQuorumAndDc,
   withNodeFlag,
@@ -80,25 +80,23 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
- * (spec/survival/reaction.mu:20)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:23) */
-export type Copy = Rec & { readonly name: string; readonly host: number }
+/** A resource on a node. */
+export type ResourceOnNode = Rec & { readonly name: string; readonly host: number }
 
-/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:26) */
-export type Request = Rec & { readonly host: number; readonly on: boolean }
+/** A request to fence a node, or with `on` to unfence it. */
+export type FencingRequest = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
  * `failed` the defects that made an operation fail. `reloadsDue` lists the resources that migrated instead of reloading.
- * (spec/survival/reaction.mu:30)
  */
-export type Round = Rec & {
-  readonly at: Situation
-  readonly done: List<Deed>
-  readonly unanswered: SortedSet<Request>
+export type TransitionResult = Rec & {
+  /** cluster */ readonly at: ClusterState
+  readonly done: List<StepCommand>
+  readonly unanswered: SortedSet<FencingRequest>
   readonly failed: SortedSet<Defect>
   readonly reloadsDue: SortedSet<string>
 }
@@ -113,45 +111,47 @@ export const PlanShape: RecordShape = {
   ],
 }
 
-export const CopyShape: RecordShape = {
+export const ResourceOnNodeShape: RecordShape = {
   kind: 'record',
   name: 'Copy',
+  source: 'ResourceOnNode',
   tag: false,
   fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'host', shape: { kind: 'int' } }],
 }
 
-export const RequestShape: RecordShape = {
+export const FencingRequestShape: RecordShape = {
   kind: 'record',
   name: 'Request',
+  source: 'FencingRequest',
   tag: false,
   fields: [{ name: 'host', shape: { kind: 'int' } }, { name: 'on', shape: { kind: 'bool' } }],
 }
 
-export const RoundShape: RecordShape = {
+export const TransitionResultShape: RecordShape = {
   kind: 'record',
   name: 'Round',
+  source: 'TransitionResult',
   tag: false,
   fields: [
-    { name: 'at', shape: SituationShape },
-    { name: 'done', shape: { kind: 'list', of: DeedShape } },
-    { name: 'unanswered', shape: { kind: 'set', of: RequestShape } },
+    { name: 'at', source: 'cluster', shape: ClusterStateShape },
+    { name: 'done', shape: { kind: 'list', of: StepCommandShape } },
+    { name: 'unanswered', shape: { kind: 'set', of: FencingRequestShape } },
     { name: 'failed', shape: { kind: 'set', of: DefectShape } },
     { name: 'reloadsDue', shape: { kind: 'set', of: { kind: 'text' } } },
   ],
 }
 
 const Plan$ = maker<Plan>('steps', 'survey')
-const Releases$ = maker<Deed>('kind', 'host')
-const Round$ = maker<Round>('at', 'done', 'unanswered', 'failed', 'reloadsDue')
-const Request$ = maker<Request>('host', 'on')
+const ShutDownNode$ = maker<StepCommand>('kind', 'host')
+const TransitionResult$ = maker<TransitionResult>('at', 'done', 'unanswered', 'failed', 'reloadsDue')
+const FencingRequest$ = maker<FencingRequest>('host', 'on')
 const Defect$ = maker<Defect>('name', 'host', 'task')
-const Copy$ = maker<Copy>('name', 'host')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const ResourceOnNode$ = maker<ResourceOnNode>('name', 'host')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const defaultPromotionScore: number = 5
 
-/** spec/survival/reaction.mu:38 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
   return planWith(
@@ -160,15 +160,14 @@ export function planOf(cib: Cib): Plan {
   )
 }
 
-/** spec/survival/reaction.mu:46 */
-export function planWith(steps: SortedMap<number, Step>, work: Work_): Plan {
+export function planWith(steps: SortedMap<number, Step>, work: SchedulerState): Plan {
   const quiescent = steps.values.every(s => !changesState(s.deed))
   return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(work, quiescent) })
 }
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:53)
+ * Those are omitted.
  */
 export function executableSteps(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -185,17 +184,17 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:67)
+ * changed to record that.
  */
-export function withGuestFencing(work: Work_, id: number, step: Step): Step {
+export function withGuestFencing(work: SchedulerState, id: number, step: Step): Step {
   const action = itemAt(work.actions, id, '68:16')
   return action.task === 'Fence' && action.pseudo
-    ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
+    ? alter(step, { deed: ShutDownNode$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:74) */
-export function changesState(action: Deed): boolean {
+/** Whether an action changes the state of the cluster. */
+export function changesState(action: StepCommand): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
     const { job } = action
@@ -206,7 +205,6 @@ export function changesState(action: Deed): boolean {
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:81)
  */
 export function maxTransitions(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -214,13 +212,13 @@ export function maxTransitions(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:85)
+ * for it. Unfencing fails only if, in addition, some device is unresponsive.
  */
-export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
-  let result: Round = Round$({
+export function executePlan(given2: ClusterState, plan: Plan, fencer: Fencer): TransitionResult {
+  let result: TransitionResult = TransitionResult$({
     at: given2,
-    done: List.of<Deed>(),
-    unanswered: emptySet<Request>(),
+    done: List.of<StepCommand>(),
+    unanswered: emptySet<FencingRequest>(),
     failed: emptySet<Defect>(),
     reloadsDue: emptySet<string>(),
   })
@@ -237,7 +235,10 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
           if (!confirms(fencer, result.at, h) && (fenceAction !== 'on' || size(result.at.silent) !== 0)) {
             stuck = union(stuck, setOf<number>([id]))
             result = alter(result, {
-              unanswered: union(result.unanswered, setOf<Request>([Request$({ host: h, on: fenceAction === 'on' })])),
+              unanswered: union(
+                result.unanswered,
+                setOf<FencingRequest>([FencingRequest$({ host: h, on: fenceAction === 'on' })]),
+              ),
             })
             break matched
           }
@@ -256,24 +257,21 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
   return result
 }
 
-/**
- * The steps that begin next. Only a plan of Muster's controller can have a cycle, which `readySteps` breaks.
- * (spec/survival/reaction.mu:110)
- */
+/** The steps that begin next. Only a plan of Muster's controller can have a cycle, which `readySteps` breaks. */
 export function nextIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const ready = readyIn(left, stuck)
   return size(ready) === 0 && size(stuck) === 0 ? toSet(readySteps(left)) : ready
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:116) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:122) */
-export function applyAction(result: Round, action: Deed, survey: Survey): Round {
-  let result2: Round = result
+/** Executes one action, and records its result. */
+export function applyAction(result: TransitionResult, action: StepCommand, survey: Survey): TransitionResult {
+  let result2: TransitionResult = result
   result2 = alter(result2, { done: append(result2.done, action) })
   const cluster = result2.at
   if (action.kind === 'Passes') {
@@ -336,34 +334,31 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
   return result2
 }
 
-/**
- * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:166)
- */
+/** The task under which an operation is recorded. A live migration and a reload leave the same state as a start. */
 export function taskOf(job: Job): string {
   return job.task === taskMigrateFrom || job.task === taskReloadAgent ? taskStart : job.task
 }
 
-/**
- * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:169)
- */
-export function interrupted(done2: List<Deed>): SortedSet<Copy> {
-  let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
-  let migrated: SortedSet<Copy> = emptySet<Copy>()
+/** The instances that were stopped or demoted. A live migration does not count as an interruption. */
+export function interrupted(done2: List<StepCommand>): SortedSet<ResourceOnNode> {
+  let stoppedOrDemoted: SortedSet<ResourceOnNode> = emptySet<ResourceOnNode>()
+  let migrated: SortedSet<ResourceOnNode> = emptySet<ResourceOnNode>()
   for (const action of done2.items) {
     matched: {
       if (action.kind === 'Runs') {
         const { host: h, job } = action
         if (job.task === taskStop || job.task === taskDemote) {
-          stoppedOrDemoted = union(stoppedOrDemoted, setOf<Copy>([Copy$({ name: job.name, host: h })]))
+          stoppedOrDemoted = union(
+            stoppedOrDemoted,
+            setOf<ResourceOnNode>([ResourceOnNode$({ name: job.name, host: h })]),
+          )
           break matched
         }
       }
       if (action.kind === 'Runs') {
         const { host: h2, job: job2 } = action
         if (job2.task === taskMigrateTo) {
-          migrated = union(migrated, setOf<Copy>([Copy$({ name: job2.name, host: h2 })]))
+          migrated = union(migrated, setOf<ResourceOnNode>([ResourceOnNode$({ name: job2.name, host: h2 })]))
           break matched
         }
       }
@@ -376,22 +371,19 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:187) */
-export function historyAt(cluster: Situation, h: number): Own {
+/** A node's operation history. */
+export function historyAt(cluster: ClusterState, h: number): NodeHistory {
   return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '187:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:190) */
-export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
+/** Records a whole operation, from its beginning to its result. */
+export function withOperation(history: NodeHistory, job: Job, ending: AgentResult, fatal: boolean): NodeHistory {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
-/**
- * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:194)
- */
-export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
-  let cluster2: Situation = cluster
+/** Replaces a node's operation history. A remote or guest node is also marked as online. */
+export function storeHistory(cluster: ClusterState, h: number, history: NodeHistory): ClusterState {
+  let cluster2: ClusterState = cluster
   const node = itemAt(cluster2.cib.nodes, h, '195:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
@@ -408,9 +400,9 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:202)
+ * anonymous clones too.
  */
-export function withInstanceNumber(history: Own, job: Job): Job {
+export function withInstanceNumber(history: NodeHistory, job: Job): Job {
   if (job.number !== null) {
     return job
   }
@@ -422,10 +414,9 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:212)
  */
-export function applyFencing(cluster: Situation, h: number): Situation {
-  let cluster2: Situation = cluster
+export function applyFencing(cluster: ClusterState, h: number): ClusterState {
+  let cluster2: ClusterState = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
   const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '214:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
@@ -444,9 +435,8 @@ export function applyFencing(cluster: Situation, h: number): Situation {
   return cluster2
 }
 
-/** spec/survival/reaction.mu:224 */
-export function applyUnfencing(cluster: Situation, h: number): Situation {
-  let cluster2: Situation = cluster
+export function applyUnfencing(cluster: ClusterState, h: number): ClusterState {
+  let cluster2: ClusterState = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
@@ -464,15 +454,17 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
   return cluster2
 }
 
-/**
- * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:233)
- */
-export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
+/** Records a successful operation, with its effects on remote nodes and promotion scores. */
+export function applySuccess(given2: ClusterState, h: number, job: Job, survey: Survey): ClusterState {
   const history = historyAt(given2, h)
   const found = isProbe(job) &&
     history.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
-  const ending = Ending$({ status: statusDone, code: found ? exitOk : job.expected, at: given2.cib.now, reason: '' })
+  const ending = AgentResult$({
+    status: statusDone,
+    code: found ? exitOk : job.expected,
+    at: given2.cib.now,
+    reason: '',
+  })
   const cluster = storeHistory(given2, h, withOperation(keepingReload(history, job), job, ending, true))
   if (job.task === taskStop) {
     return withdrawPromotionScore(cluster, h, job)
@@ -494,7 +486,6 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** spec/survival/reaction.mu:249 */
 export function isReloadDue(history: History): boolean {
   return history.changedSinceStart === 'Reloadable' ||
     history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')
@@ -502,9 +493,8 @@ export function isReloadDue(history: History): boolean {
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:254)
  */
-export function keepingReload(own: Own, job: Job): Own {
+export function keepingReload(own: NodeHistory, job: Job): NodeHistory {
   const history = historyOf(own, job)
   if (job.task !== taskDemote || !history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')) {
     return own
@@ -512,9 +502,9 @@ export function keepingReload(own: Own, job: Job): Own {
   return withReloadDue(own, job)
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:263) */
-export function connectRemote(cluster: Situation, name2: string): Situation {
-  let cluster2: Situation = cluster
+/** Marks the remote node of this name as online. */
+export function connectRemote(cluster: ClusterState, name2: string): ClusterState {
+  let cluster2: ClusterState = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     const node = itemAt(cluster2.cib.nodes, h, '265:16')
     if (node.name === name2) {
@@ -533,12 +523,9 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
   return cluster2
 }
 
-/**
- * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:273)
- */
-export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
-  let cluster2: Situation = cluster
+/** Removes the promotion score of an instance that stops. A negative or permanent score remains. */
+export function withdrawPromotionScore(cluster: ClusterState, h: number, job: Job): ClusterState {
+  let cluster2: ClusterState = cluster
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
@@ -564,10 +551,9 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:285)
  */
-export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
-  let cluster2: Situation = cluster
+export function setPromotionScore(cluster: ClusterState, h: number, job: Job): ClusterState {
+  let cluster2: ClusterState = cluster
   let score: number = defaultPromotionScore
   for (const node of cluster2.cib.nodes.items) {
     score = min(
@@ -607,15 +593,14 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:302)
  */
-export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
+export function applyFailure(cluster: ClusterState, h: number, job: Job, survey: Survey): ClusterState {
   const fatal = job.task === taskStop ||
     boolValue(merged(cluster.cib.settings, emptyContext), 'start-failure-is-fatal', true)
   const history = withOperation(
     historyAt(cluster, h),
     job,
-    Ending$({ status: statusDone, code: exitError, at: cluster.cib.now, reason: '' }),
+    AgentResult$({ status: statusDone, code: exitError, at: cluster.cib.now, reason: '' }),
     fatal,
   )
   return storeHistory(
@@ -627,9 +612,16 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
   )
 }
 
-/** spec/survival/reaction.mu:318 */
-export function withFailCount(history: Own, name2: string, count: number): Own {
+export function withFailCount(history: NodeHistory, name2: string, count: number): NodeHistory {
   return alter(history, {
-    failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),
+    failures: new List<FailCountEntry>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),
   })
 }
+
+// The serialised names, for programs that import them.
+export type Copy = ResourceOnNode
+export const CopyShape = ResourceOnNodeShape
+export type Request = FencingRequest
+export const RequestShape = FencingRequestShape
+export type Round = TransitionResult
+export const RoundShape = TransitionResultShape

@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Answered,
   AnsweredShape,
@@ -52,23 +53,27 @@ const { delay, int, min, unmatched, valueAt } = partialOps(file)
 
 /**
  * A command that has not completed. `owners` are the sites that may own the ticket, and `timeouts` counts the unanswered requests.
- * (spec/ticket/forwarder.mu:10)
  */
-export type Errand = Rec & { readonly owners: SortedSet<NodeId>; readonly term: number; readonly silences: number }
+export type PendingCommand = Rec & {
+  readonly owners: SortedSet<NodeId>
+  readonly term: number
+  /** timeouts */ readonly silences: number
+}
 
-export const ErrandShape: RecordShape = {
+export const PendingCommandShape: RecordShape = {
   kind: 'record',
   name: 'Errand',
+  source: 'PendingCommand',
   tag: false,
   fields: [
     { name: 'owners', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'term', shape: { kind: 'int' } },
-    { name: 'silences', shape: { kind: 'int' } },
+    { name: 'silences', source: 'timeouts', shape: { kind: 'int' } },
   ],
 }
 
 const poll$ = maker<Poll>('kind', 'command')
-const Errand$ = maker<Errand>('owners', 'term', 'silences')
+const PendingCommand$ = maker<PendingCommand>('owners', 'term', 'silences')
 const Redirect$ = maker<Result>('kind', 'owner')
 const Answered$ = maker<Answered>('kind', 'result')
 const NoTaker$ = maker<Obstacle>('kind')
@@ -86,7 +91,7 @@ export interface ForwarderConfig {
 }
 
 export interface ForwarderState {
-  readonly errands: SortedMap<Command, Errand>
+  /** outstanding */ readonly errands: SortedMap<Command, PendingCommand>
   readonly armed: SortedSet<Named>
 }
 
@@ -100,7 +105,7 @@ const poll = (command: Command): Poll => poll$({ kind: 'poll', command })
 /** The state before `start`. */
 function fresh(): ForwarderState {
   return {
-    errands: emptyMap<Command, Errand>(),
+    errands: emptyMap<Command, PendingCommand>(),
     armed: emptySet(),
   }
 }
@@ -123,12 +128,10 @@ function react(name: string): Reaction<ForwarderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/forwarder.mu:25 */
 function onDelegate(x: ForwarderWork, { command, owners, term }: Delegate): void {
-  sendForward(x, command, Errand$({ owners, term, silences: 0 }))
+  sendForward(x, command, PendingCommand$({ owners, term, silences: 0 }))
 }
 
-/** spec/ticket/forwarder.mu:34 */
 function onPoll(x: ForwarderWork, { command }: Poll): void {
   const { config, state } = x
   const pending = valueAt(state.errands, command, '35:19')
@@ -143,7 +146,6 @@ function onPoll(x: ForwarderWork, { command }: Poll): void {
   }
 }
 
-/** spec/ticket/forwarder.mu:44 */
 function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: NodeId): void {
   const { config, state } = x
   // no such command is outstanding
@@ -198,15 +200,13 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
   }
 }
 
-/** spec/ticket/forwarder.mu:28 */
-function sendForward(x: ForwarderWork, command: Command, pending: Errand): void {
+function sendForward(x: ForwarderWork, command: Command, pending: PendingCommand): void {
   const { config, state } = x
   state.errands = x.wrote(0, put(state.errands, command, pending))
   x.send(Forward$({ kind: 'Forward', command, term: pending.term }), pending.owners)
   x.arm(poll(command), config.timeout)
 }
 
-/** spec/ticket/forwarder.mu:69 */
 function finish(x: ForwarderWork, command: Command): void {
   const { state } = x
   state.errands = x.wrote(1, dropKeys(state.errands, setOf<Command>([command])))
@@ -240,14 +240,18 @@ const sites: readonly Site[] = [
 
 const rules: Rules<ForwarderConfig, ForwarderState> = {
   state: [
-    { name: 'errands', shape: { kind: 'map', key: CommandShape, of: ErrandShape }, durable: false },
+    {
+      name: 'errands',
+      source: 'outstanding',
+      shape: { kind: 'map', key: CommandShape, of: PendingCommandShape },
+      durable: false,
+    },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ForwarderState, Open<ForwarderState>>(before, write),
 }
 
-/** spec/ticket/forwarder.mu:12 */
 export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   hears: Delegate,
   emits: Answered | Declined | RevokeCompleted | HandedOver,
@@ -256,7 +260,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   kind: 'machine',
   name: 'Forwarder',
   module: 'ticket/forwarder',
-  hash: '969daa15e911ffb17b931b82e37840f0b60a7103e3efdd693c31ca33464f1bf5',
+  hash: $hashes['ticket/forwarder.Forwarder'],
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -272,3 +276,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Errand = PendingCommand
+export const ErrandShape = PendingCommandShape

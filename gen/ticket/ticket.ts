@@ -37,6 +37,7 @@ import {
 } from '../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type Offer, OfferShape, outbids, reclaims, wouldTake } from '../ticket/bids.ts'
 import {
   type CheckLease,
@@ -59,11 +60,11 @@ import {
   AnsweredShape,
   type AskStatus,
   AskStatusShape,
+  type CandidacyChanged,
+  CandidacyChangedShape,
+  type CheckEligibility,
+  CheckEligibilityShape,
   type Command,
-  type Consult,
-  ConsultShape,
-  type Consulted,
-  ConsultedShape,
   type Declined,
   DeclinedShape,
   type Delegate,
@@ -72,6 +73,8 @@ import {
   DrainTicketShape,
   type Elected,
   ElectedShape,
+  type EligibilityChecked,
+  EligibilityCheckedShape,
   type Forward,
   ForwardShape,
   type Forwarded,
@@ -84,14 +87,14 @@ import {
   HandedOverShape,
   type Heartbeat,
   HeartbeatShape,
-  type Keeping,
-  KeepingShape,
   type MayExit,
   MayExitShape,
   type MyIndex,
   MyIndexShape,
   type Obstacle,
   type Progress,
+  type Protocol,
+  ProtocolShape,
   type Reason,
   ReasonShape,
   type Refusal,
@@ -121,8 +124,6 @@ import {
   type SiteStatus,
   type SiteUnavailable,
   SiteUnavailableShape,
-  type Standing,
-  StandingShape,
   type Update,
   UpdateShape,
   type VoteFor,
@@ -184,15 +185,15 @@ const { delay, div, int, max, mod, unmatched, valueAt } = partialOps(file)
 
 const expires$ = maker<Named>('kind')
 const lost$ = maker<Named>('kind')
-const again$ = maker<Named>('kind')
+const retryTimeout$ = maker<Named>('kind')
 const delay$ = maker<Named>('kind')
 const renew$ = maker<Named>('kind')
 const commit$ = maker<Named>('kind')
 const stopping$ = maker<Named>('kind')
-const pledge$ = maker<Named>('kind')
+const pendingLease$ = maker<Named>('kind')
 const hold$ = maker<Named>('kind')
 const grace$ = maker<Named>('kind')
-const amnesia$ = maker<Named>('kind')
+const restartWait$ = maker<Named>('kind')
 const inherited$ = maker<Named>('kind')
 const abstain$ = maker<Named>('kind')
 const announce$ = maker<Named>('kind')
@@ -225,7 +226,7 @@ const RevokeCompleted$ = maker<RevokeCompleted>('kind')
 const MayExit$ = maker<MayExit>('kind')
 const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor', 'awaited')
 const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
-const Consult$ = maker<Consult>('kind', 'byOperator')
+const CheckEligibility$ = maker<CheckEligibility>('kind', 'byOperator')
 const RequestVote$ = maker<RequestVote>('kind', 'term', 'reason', 'lastOwned')
 const Elected$ = maker<Elected>('kind', 'term', 'voters')
 const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
@@ -237,18 +238,18 @@ const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'Left
 
 /**
  * Whether an authenticated datagram is recent enough. All values are in seconds. boothd also accepts an old datagram that is newer
- * than the last one it saw, so it accepts a replayed one after a restart. (spec/ticket/ticket.mu:52)
+ * than the last one it saw, so it accepts a replayed one after a restart.
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
   return Math.max(int(sent - now, '52:62'), int(now - sent, '52:74')) <= maxtimeskew
 }
 
-/** The renewal interval: the configured one, or else half of the lease. (spec/ticket/ticket.mu:55) */
+/** The renewal interval: the configured one, or else half of the lease. */
 export function renewalOf(configured: number, expire: number): number {
   return configured > 0 ? configured : div(expire, 2, '55:106')
 }
 
-/** boothd starts only if all retries to reach a member end before the next renewal. (spec/ticket/ticket.mu:58) */
+/** boothd starts only if all retries to reach a member end before the next renewal. */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
   return int(timeout * int(retries + 1, '58:84'), '58:73') < renewal
 }
@@ -263,7 +264,7 @@ export interface TicketConfig {
   readonly timeout: number
   readonly retries: number
   readonly acquireAfter: number
-  readonly keeps: Keeping
+  /** protocol */ readonly keeps: Protocol
   /** For `Registry`: the rate of each clock is accurate to one part in `drift`. */
   readonly drift: number
   /** For `Registry`: heartbeat numbers wrap around at this value. */
@@ -355,14 +356,14 @@ export interface TicketState {
   /**
    * For `Registry`: the last term in which this member voted for another site or won. `votedCandidate` is the site that it chose.
    */
-  readonly spent: number
-  readonly spentOn: NodeId | null
+  /** votedTerm */ readonly spent: number
+  /** votedCandidate */ readonly spentOn: NodeId | null
   /** The term whose release is still being announced. */
   readonly released: number | null
   /**
    * The latest term for which the current lease was promised: a late message about an earlier one must not end it.
    */
-  readonly pledged: number
+  /** promisedTerm */ readonly pledged: number
   readonly votes: SortedMap<NodeId, NodeId>
   /** A majority acknowledged a heartbeat. */
   readonly confirmed: boolean
@@ -395,7 +396,7 @@ const expires: Named = expires$({ kind: 'expires' })
 const lost: Named = lost$({ kind: 'lost' })
 
 /** The election timeout, and the interval between retransmissions. */
-const again: Named = again$({ kind: 'again' })
+const retryTimeout: Named = retryTimeout$({ kind: 'again' })
 
 /** A random delay before an election, so that the sites do not all ask for votes at once. */
 const delayTimer: Named = delay$({ kind: 'delay' })
@@ -409,7 +410,7 @@ const commit: Named = commit$({ kind: 'commit' })
 const stopping: Named = stopping$({ kind: 'stopping' })
 
 /** The lease that the owner obtains if a majority acknowledges the current heartbeat. */
-const pledge: Named = pledge$({ kind: 'pledge' })
+const pendingLease: Named = pendingLease$({ kind: 'pledge' })
 
 /**
  * A former owner was part of its own majority, so it supports no other site until this timer fires or its resources have stopped.
@@ -420,7 +421,7 @@ const hold: Named = hold$({ kind: 'hold' })
 const grace: Named = grace$({ kind: 'grace' })
 
 /** When this timer fires, every lease that was promised before the start has ended. */
-const amnesia: Named = amnesia$({ kind: 'amnesia' })
+const restartWait: Named = restartWait$({ kind: 'amnesia' })
 
 /** The end of a grant from before the start. */
 const inherited: Named = inherited$({ kind: 'inherited' })
@@ -582,9 +583,9 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .with('ElectorateChanged', () => (x, { body }) => onElectorateChanged(x, body as ElectorateChanged))
     .with('CheckLease', () => x => onCheckLease(x))
     .with('start', () => x => onStart(x))
-    .with('amnesia', () => x => onAmnesia(x))
+    .with('amnesia', () => x => onRestartWait(x))
     .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
-    .with('Standing', () => (x, { body }) => onStanding(x, body as Standing))
+    .with('Standing', () => (x, { body }) => onCandidacyChanged(x, body as CandidacyChanged))
     .with('abstain', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Follower', () => x => onAbstain(x))
       .with('Init', 'Candidate', 'Leader', () => ignoring('it is decided'))
@@ -647,7 +648,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .with('Follower', () => x => onDelay(x))
       .with('Init', 'Candidate', 'Leader', () => ignoring('it is decided'))
       .exhaustive())
-    .with('Consulted', () => (x, { body }) => onConsulted(x, body as Consulted))
+    .with('Consulted', () => (x, { body }) => onEligibilityChecked(x, body as EligibilityChecked))
     .with('RequestVote', () => (x, { body, from }) => onRequestVote(x, body as RequestVote, from))
     .with('VoteFor', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Candidate', () => (x, { body, from }) => onVoteForInCandidate(x, body as VoteFor, from))
@@ -661,15 +662,15 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .exhaustive())
     .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
     .with('again', () => match<TicketPhase, Reaction<TicketWork>>(phase)
-      .with('Candidate', () => x => onAgainInCandidate(x))
-      .with('Init', () => x => onAgainInInit(x))
-      .with('Follower', () => x => onAgainInFollower(x))
-      .with('Leader', () => x => onAgainInLeader(x))
+      .with('Candidate', () => x => onRetryTimeoutInCandidate(x))
+      .with('Init', () => x => onRetryTimeoutInInit(x))
+      .with('Follower', () => x => onRetryTimeoutInFollower(x))
+      .with('Leader', () => x => onRetryTimeoutInLeader(x))
       .exhaustive())
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/electorate.mu:63 */
+/** spec/ticket/electorate.mu */
 function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChanged): void {
   const { config, self, state } = x
   const before2 = state.electorate ?? now
@@ -709,7 +710,7 @@ function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChang
   }
 }
 
-/** spec/ticket/electorate.mu:95 */
+/** spec/ticket/electorate.mu */
 function onCheckLease(x: TicketWork): void {
   const { state } = x
   x.emit(LeaseChecked$({
@@ -721,7 +722,6 @@ function onCheckLease(x: TicketWork): void {
   }))
 }
 
-/** spec/ticket/ticket.mu:231 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(185, config.volatile || config.floating)) {
@@ -736,7 +736,7 @@ function onStart(x: TicketWork): void {
   }
   state.promisedFor = x.wrote(191, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '236:37')))
   if (x.asked(192, isBlank(x))) {
-    x.arm(amnesia, delay(state.promisedFor, '237:20'))
+    x.arm(restartWait, delay(state.promisedFor, '237:20'))
   }
   if (x.asked(193, state.granted || isBlank(x) && config.reports)) {
     state.active = x.wrote(194, true)
@@ -760,19 +760,18 @@ function onStart(x: TicketWork): void {
     }
     x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '248:7'))
   } else {
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
     inquireLater(x)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket/ticket.mu:269 */
-function onAmnesia(x: TicketWork): void {
+function onRestartWait(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(204, true)
 }
 
-/** spec/ticket/floating.mu:8 */
+/** spec/ticket/floating.mu */
 function onResume(
   x: TicketWork,
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
@@ -806,10 +805,10 @@ function onResume(
   }
 }
 
-/** spec/ticket/bidding.mu:8 */
-function onStanding(
+/** spec/ticket/bidding.mu */
+function onCandidacyChanged(
   x: TicketWork,
-  { offer: newOffer, value: bid, willing: isWilling, principal: actsForSite }: Standing,
+  { offer: newOffer, value: bid, willing: isWilling, principal: actsForSite }: CandidacyChanged,
 ): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
@@ -834,23 +833,23 @@ function onStanding(
     newOffer !== null && wouldTake(newOffer) && state.leader === null && !state.revoked,
   )) return x.refuse(228)
   state.vacant = x.wrote(229, true)
-  if (x.asked(230, state.phase === 'Init' && !has(state.armed, again))) {
-    x.arm(again, config.timeout)
+  if (x.asked(230, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
+    x.arm(retryTimeout, config.timeout)
   }
-  if (x.asked(231, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
+  if (x.asked(231, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:28:75', 0))
   }
 }
 
-/** spec/ticket/bidding.mu:44 */
+/** spec/ticket/bidding.mu */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(232, state.leader === null && !has(state.armed, again))) {
+  if (x.asked(232, state.leader === null && !has(state.armed, retryTimeout))) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:45:53', 0))
   }
 }
 
-/** spec/ticket/handover.mu:18 */
+/** spec/ticket/handover.mu */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire at the members that missed the release
@@ -859,14 +858,14 @@ function onAnnounce(x: TicketWork): void {
   announceRelease(x)
 }
 
-/** spec/ticket/handover.mu:30 */
+/** spec/ticket/handover.mu */
 function onSiteUnavailable(x: TicketWork): void {
   // the ticket cannot be released to another site
   if (!x.asked(235, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(235)
   release(x)
 }
 
-/** spec/ticket/handover.mu:35 */
+/** spec/ticket/handover.mu */
 function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke, peer: NodeId): void {
   const { config, state } = x
   // a successor of the sender may have the lease
@@ -899,7 +898,7 @@ function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke,
 /**
  * A `vacant` ticket has lost its owner but is due for an election, so it still has to be revoked. A floating member, which runs as a
  * resource of its site's cluster, is silent before `Resume` and while its partition may not act for the site.
- * (spec/ticket/handover.mu:69)
+ * (spec/ticket/handover.mu)
  */
 function onRevokeTicket(x: TicketWork): void {
   const { self, state } = x
@@ -940,7 +939,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/handover.mu:89 */
+/** spec/ticket/handover.mu */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -966,7 +965,7 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender repeats the command until it has completed. (spec/ticket/handover.mu:110) */
+/** The sender repeats the command until it has completed. (spec/ticket/handover.mu) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(253, isSite(x) && !isSilent(x))) return x.refuse(253) // this member cannot own the ticket
@@ -985,7 +984,7 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * A registry that owns the ticket hands it over before it exits. boothd leaves the grant in its site's CIB, and so does a floating
- * member, which its cluster restarts on another node. (spec/ticket/handover.mu:124)
+ * member, which its cluster restarts on another node. (spec/ticket/handover.mu)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
@@ -997,7 +996,7 @@ function onShutDown(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/site-grant.mu:28 */
+/** spec/ticket/site-grant.mu */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
@@ -1017,14 +1016,14 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket/site-grant.mu:40 */
+/** spec/ticket/site-grant.mu */
 function onGrace(x: TicketWork): void {
   const { state } = x
   state.active = x.wrote(262, false)
   handOver(x)
 }
 
-/** spec/ticket/site-grant.mu:45 */
+/** spec/ticket/site-grant.mu */
 function onHold(x: TicketWork): void {
   const { state } = x
   if (x.asked(263, state.phase !== 'Leader')) {
@@ -1034,7 +1033,7 @@ function onHold(x: TicketWork): void {
 
 /**
  * A member that knows of no owner and no revoke takes the grant as evidence that its site is the owner, and tries to reacquire it.
- * (spec/ticket/site-grant.mu:50)
+ * (spec/ticket/site-grant.mu)
  */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
@@ -1043,7 +1042,7 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
     state.term = x.wrote(266, Math.max(state.term, theirs))
     state.committed = x.wrote(267, state.term)
     state.lastOwned = x.wrote(268, Math.max(state.lastOwned, theirs))
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   }
   if (!x.asked(269, state.phase !== 'Leader')) return x.refuse(269) // the next renewal replaces the grant
   state.active = x.wrote(270, true)
@@ -1055,12 +1054,12 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
   }
 }
 
-/** spec/ticket/site-grant.mu:68 */
+/** spec/ticket/site-grant.mu */
 function onInherited(x: TicketWork): void {
   writeGrant(x, false)
 }
 
-/** spec/ticket/status-exchange.mu:6 */
+/** spec/ticket/status-exchange.mu */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(273, !isSilent(x))) return x.refuse(273) // another partition may act for this site
@@ -1090,7 +1089,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket/status-exchange.mu:24 */
+/** spec/ticket/status-exchange.mu */
 function onMyIndex(
   x: TicketWork,
   { leader: owner, term: theirs, validFor, vacant: isVacant, lastOwned: theirOwned }: MyIndex,
@@ -1101,7 +1100,7 @@ function onMyIndex(
   if (x.asked(276, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   }
   if (x.asked(
     277,
@@ -1109,7 +1108,7 @@ function onMyIndex(
   )) {
     state.vacant = x.wrote(278, true)
     skipTo(x, theirs)
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   }
   if (!x.asked(279, validFor > 0 && !isOver(x, theirs))) return x.refuse(279) // the peer knows of no current owner
   if (!x.asked(280, !has(state.armed, expires))) return x.refuse(280) // this member already knows of a lease
@@ -1137,7 +1136,7 @@ function onMyIndex(
 
 /**
  * If only an arbitrator knows of a grant whose owner is gone, no election starts. A site that missed the grant must therefore ask.
- * (spec/ticket/status-exchange.mu:66)
+ * (spec/ticket/status-exchange.mu)
  */
 function onInquiry(x: TicketWork): void {
   const { config } = x
@@ -1150,7 +1149,7 @@ function onInquiry(x: TicketWork): void {
   )
 }
 
-/** spec/ticket/lease.mu:33 */
+/** spec/ticket/lease.mu */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
   if (x.asked(284, promiseCoversStop(x) || config.acquireAfter === 0)) {
@@ -1160,12 +1159,12 @@ function onExpiresInFollower(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/lease.mu:37 */
+/** spec/ticket/lease.mu */
 function onLost(x: TicketWork): void {
   loseOwner(x, 'TicketLost')
 }
 
-/** spec/ticket/lease.mu:39 */
+/** spec/ticket/lease.mu */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(285, withholdsVoteWhileActive(x) && state.active)) {
@@ -1177,7 +1176,7 @@ function onExpiresInLeader(x: TicketWork): void {
   loseOwner(x, 'Reacquire')
 }
 
-/** spec/ticket/lease.mu:75 */
+/** spec/ticket/lease.mu */
 function onRenew(x: TicketWork): void {
   const { config } = x
   if (x.asked(286, config.assisted)) {
@@ -1186,7 +1185,7 @@ function onRenew(x: TicketWork): void {
   sendHeartbeat(x)
 }
 
-/** spec/ticket/lease.mu:82 */
+/** spec/ticket/lease.mu */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1213,7 +1212,7 @@ function onAck(
     291,
     request !== 'OfHeartbeat' ||
       !timesLeaseFromHeartbeat(x) ||
-      x.left('spec/ticket/lease.mu:93:69', pledge) > 0 && x.left('spec/ticket/lease.mu:93:97', expires) > 0,
+      x.left('spec/ticket/lease.mu:93:69', pendingLease) > 0 && x.left('spec/ticket/lease.mu:93:97', expires) > 0,
   )) return x.refuse(291)
   state.acked = x.wrote(292, union(state.acked, setOf<NodeId>([peer])))
   if (x.asked(293, blank && discountsBlankMembers(x) && !state.confirmed)) {
@@ -1245,21 +1244,21 @@ function onAck(
   }
   if (x.asked(305, subset(members(x), state.acked))) {
     state.asked = x.wrote(306, null)
-    x.cancel(again)
+    x.cancel(retryTimeout)
   }
 }
 
-/** spec/ticket/lease.mu:171 */
+/** spec/ticket/lease.mu */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket/lease.mu:175 */
+/** spec/ticket/lease.mu */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket/lease.mu:181 */
+/** spec/ticket/lease.mu */
 function onHeartbeat(
   x: TicketWork,
   { term: theirs, validFor, round: theirRound, incarnation }: Heartbeat,
@@ -1284,7 +1283,7 @@ function onHeartbeat(
   }
 }
 
-/** spec/ticket/lease.mu:207 */
+/** spec/ticket/lease.mu */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { state } = x
   if (!x.asked(313, !isSilent(x))) return x.refuse(313) // another partition may act for this site
@@ -1299,7 +1298,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket/election.mu:10 */
+/** spec/ticket/election.mu */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
@@ -1307,9 +1306,9 @@ function onDelay(x: TicketWork): void {
 
 /**
  * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It therefore lets the
- * lease expire, as if it had stayed down. (spec/ticket/election.mu:38)
+ * lease expire, as if it had stayed down. (spec/ticket/election.mu)
  */
-function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
+function onEligibilityChecked(x: TicketWork, { obstacle, available }: EligibilityChecked): void {
   const { config, self, state } = x
   if (!x.asked(316, state.consulting)) return x.refuse(316) // it is decided
   state.consulting = x.wrote(317, false)
@@ -1335,7 +1334,7 @@ function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
         state.leader = x.wrote(323, null)
       }
       if (x.asked(324, state.vacant || state.phase === 'Follower' && !state.revoked)) {
-        x.arm(again, config.timeout)
+        x.arm(retryTimeout, config.timeout)
       }
       break matched
     }
@@ -1343,7 +1342,7 @@ function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
   }
 }
 
-/** spec/ticket/election.mu:79 */
+/** spec/ticket/election.mu */
 function onRequestVote(
   x: TicketWork,
   { term: theirs, reason: why, lastOwned: theirOwned }: RequestVote,
@@ -1383,7 +1382,7 @@ function onRequestVote(
   }
 }
 
-/** spec/ticket/election.mu:148 */
+/** spec/ticket/election.mu */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival, incarnation }: VoteFor,
@@ -1400,7 +1399,10 @@ function onVoteForInCandidate(
     state.votedFor = x.wrote(337, null)
     state.committed = x.wrote(338, state.term)
     x.become(339, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, 'spec/ticket/election.mu:159:28'), 'spec/ticket/election.mu:159:7'))
+    x.arm(
+      retryTimeout,
+      delay(int(3 * config.timeout, 'spec/ticket/election.mu:159:28'), 'spec/ticket/election.mu:159:7'),
+    )
   } else if (x.asked(
     340,
     subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:160:48') > size(members(x)),
@@ -1409,7 +1411,7 @@ function onVoteForInCandidate(
   }
 }
 
-/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu:170) */
+/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu) */
 function onVoteForInFollower(
   x: TicketWork,
   { leader: choice, term: theirs, incarnation }: VoteFor,
@@ -1426,7 +1428,7 @@ function onVoteForInFollower(
   loseOwner(x, 'StepDown')
 }
 
-/** spec/ticket/election.mu:182 */
+/** spec/ticket/election.mu */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1487,7 +1489,7 @@ function onRejectedInCandidate(
         skipTo(x, theirs)
         x.become(354, 'Follower')
         state.votedFor = x.wrote(355, null)
-        x.cancel(again)
+        x.cancel(retryTimeout)
         x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:216:9', 0))
       }
       break matched
@@ -1498,7 +1500,7 @@ function onRejectedInCandidate(
 
 /**
  * The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:223)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
@@ -1513,7 +1515,7 @@ function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): 
   sendHeartbeat(x)
 }
 
-/** spec/ticket/election.mu:253 */
+/** spec/ticket/election.mu */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
   if (x.asked(359, !isSite(x))) {
@@ -1539,8 +1541,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket/ticket.mu:314 */
-function onAgainInCandidate(x: TicketWork): void {
+function onRetryTimeoutInCandidate(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(366, int(2 * mine(x), '315:8') > size(members(x)))) {
     win(x)
@@ -1557,8 +1558,7 @@ function onAgainInCandidate(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/ticket.mu:352 */
-function onAgainInInit(x: TicketWork): void {
+function onRetryTimeoutInInit(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(371, state.leader === self)) {
     elect(x, 'Reacquire')
@@ -1566,35 +1566,34 @@ function onAgainInInit(x: TicketWork): void {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
   } else if (x.asked(373, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
-    x.arm(again, config.renewalFreq)
+    x.arm(retryTimeout, config.renewalFreq)
   } else {
     retransmit(x)
   }
 }
 
-/** spec/ticket/ticket.mu:365 */
-function onAgainInFollower(x: TicketWork): void {
+function onRetryTimeoutInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket/ticket.mu:366 */
-function onAgainInLeader(x: TicketWork): void {
+function onRetryTimeoutInLeader(x: TicketWork): void {
   retransmit(x)
 }
 
 /**
  * A blank member may have promised the lease of a file with longer times than its own.
- * (spec/ticket/electorate.mu:83)
+ * (spec/ticket/electorate.mu)
  */
 function outwaitLongerLeases(x: TicketWork, longest: number): void {
   const { state } = x
-  if (!x.asked(0, has(state.armed, amnesia) && longest > state.promisedFor)) return // the wait covers every lease
+  // the wait covers every lease
+  if (!x.asked(0, has(state.armed, restartWait) && longest > state.promisedFor)) return
   x.arm(
-    amnesia,
+    restartWait,
     delay(
       int(
-        int(x.left('spec/ticket/electorate.mu:85:25', amnesia) + longest, 'spec/ticket/electorate.mu:85:25') -
+        int(x.left('spec/ticket/electorate.mu:85:25', restartWait) + longest, 'spec/ticket/electorate.mu:85:25') -
           state.promisedFor,
         'spec/ticket/electorate.mu:85:25',
       ),
@@ -1604,7 +1603,7 @@ function outwaitLongerLeases(x: TicketWork, longest: number): void {
   state.promisedFor = x.wrote(1, longest)
 }
 
-/** spec/ticket/electorate.mu:89 */
+/** spec/ticket/electorate.mu */
 function recordLeaseVersion(x: TicketWork): void {
   const { state } = x
   if (!x.asked(2, state.electorate !== null)) return // the lease was renewed by the same members
@@ -1616,7 +1615,6 @@ function recordLeaseVersion(x: TicketWork): void {
   } else {}
 }
 
-/** spec/ticket/ticket.mu:256 */
 function clearStoredState(x: TicketWork): void {
   const { config, state } = x
   state.leader = x.wrote(5, null)
@@ -1634,7 +1632,7 @@ function clearStoredState(x: TicketWork): void {
 /**
  * Joins the protocol as a blank member: one that may have forgotten a lease that it promised. Without fencing, the member of another
  * partition may have promised leases until it noticed the split. A second `acquireAfter` covers that time.
- * (spec/ticket/floating.mu:36)
+ * (spec/ticket/floating.mu)
  */
 function joinProtocol(x: TicketWork): void {
   const { config, state } = x
@@ -1644,7 +1642,7 @@ function joinProtocol(x: TicketWork): void {
     state.committed = x.wrote(18, -1)
   }
   x.arm(
-    amnesia,
+    restartWait,
     delay(
       int(
         config.expire + int(2 * config.acquireAfter, 'spec/ticket/floating.mu:40:41'),
@@ -1657,22 +1655,22 @@ function joinProtocol(x: TicketWork): void {
     x.arm(hold, delay(int(config.expire + config.acquireAfter, '196:16'), 'spec/ticket/floating.mu:41:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
-  x.arm(again, config.timeout)
+  x.arm(retryTimeout, config.timeout)
   inquireLater(x)
 }
 
 /**
  * Leaves the protocol without notifying the other members, because the principal partition may continue with the same lease.
- * (spec/ticket/floating.mu:48)
+ * (spec/ticket/floating.mu)
  */
 function leaveProtocol(x: TicketWork): void {
   x.become(20, 'Init')
   resetForOwner(x, null)
-  x.cancel(amnesia)
+  x.cancel(restartWait)
   writeGrant(x, false)
 }
 
-/** spec/ticket/bidding.mu:31 */
+/** spec/ticket/bidding.mu */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
@@ -1680,7 +1678,7 @@ function ownOffer(x: TicketWork): Offer | null {
 
 /**
  * Records the offer of a site, and releases the ticket for a fail-back. The site must ask in two heartbeat rounds, so that a
- * brief contact does not move it. (spec/ticket/bidding.mu:35)
+ * brief contact does not move it. (spec/ticket/bidding.mu)
  */
 function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void {
   const { config, state } = x
@@ -1707,7 +1705,7 @@ function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void
   release(x)
 }
 
-/** spec/ticket/handover.mu:12 */
+/** spec/ticket/handover.mu */
 function release(x: TicketWork): void {
   const { state } = x
   if (!x.asked(25, !state.releasing)) return // a release is in progress
@@ -1715,7 +1713,7 @@ function release(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/handover.mu:24 */
+/** spec/ticket/handover.mu */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   if (!x.asked(27, state.released !== null)) return // the ticket has an owner again
@@ -1731,7 +1729,7 @@ function announceRelease(x: TicketWork): void {
   } else {}
 }
 
-/** spec/ticket/handover.mu:57 */
+/** spec/ticket/handover.mu */
 function markRevoked(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(29, last2)
@@ -1743,7 +1741,7 @@ function markRevoked(x: TicketWork, last2: number): void {
   writeGrant(x, false)
 }
 
-/** spec/ticket/handover.mu:83 */
+/** spec/ticket/handover.mu */
 function revoke(x: TicketWork): void {
   const { state } = x
   if (!x.asked(33, !state.revoking)) return // a revoke is in progress
@@ -1751,7 +1749,7 @@ function revoke(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/handover.mu:101 */
+/** spec/ticket/handover.mu */
 function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(35, config.assisted)) {
@@ -1763,7 +1761,7 @@ function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
 
 /**
  * Asks the site to stop the resources of the ticket. The owner keeps renewing the lease meanwhile.
- * (spec/ticket/handover.mu:134)
+ * (spec/ticket/handover.mu)
  */
 function drain(x: TicketWork): void {
   const { config, state } = x
@@ -1781,10 +1779,7 @@ function drain(x: TicketWork): void {
   handOver(x)
 }
 
-/**
- * Completes the revoke, release or shutdown that waited for the resources to stop.
- * (spec/ticket/handover.mu:145)
- */
+/** Completes the revoke, release or shutdown that waited for the resources to stop. (spec/ticket/handover.mu) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
   if (!x.asked(39, !state.active)) return // resources may still be active
@@ -1819,7 +1814,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket/handover.mu:170 */
+/** spec/ticket/handover.mu */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(47, state.revoking)) {
@@ -1833,7 +1828,7 @@ function endRevoke(x: TicketWork, result: Result): void {
 
 /**
  * Allows the process to exit. The process may still wait for the handover of another ticket. Meanwhile this member is `retired`: it
- * votes, but stands in no election. (spec/ticket/handover.mu:178)
+ * votes, but stands in no election. (spec/ticket/handover.mu)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -1843,7 +1838,7 @@ function exit(x: TicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** Grants or revokes the ticket in the CIB of this site. (spec/ticket/site-grant.mu:8) */
+/** Grants or revokes the ticket in the CIB of this site. (spec/ticket/site-grant.mu) */
 function writeGrant(x: TicketWork, grant: boolean): void {
   const { config, self, state } = x
   if (!x.asked(53, has(config.sites, self))) return // an arbitrator has no CIB
@@ -1869,7 +1864,7 @@ function writeGrant(x: TicketWork, grant: boolean): void {
 
 /**
  * The resources cannot be observed. A registry allows `acquireAfter` for their stop.
- * (spec/ticket/site-grant.mu:24)
+ * (spec/ticket/site-grant.mu)
  */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
@@ -1880,7 +1875,7 @@ function allowForStop(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/status-exchange.mu:61 */
+/** spec/ticket/status-exchange.mu */
 function inquireLater(x: TicketWork): void {
   const { config } = x
   if (x.asked(62, config.inquires && learnsMissedGrants(x) && isSite(x))) {
@@ -1891,10 +1886,7 @@ function inquireLater(x: TicketWork): void {
   }
 }
 
-/**
- * This member has missed the first grant, or one that followed the revoke.
- * (spec/ticket/status-exchange.mu:73)
- */
+/** This member has missed the first grant, or one that followed the revoke. (spec/ticket/status-exchange.mu) */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
   state.revoked = x.wrote(63, false)
@@ -1908,7 +1900,7 @@ function learnOfGrant(x: TicketWork, owned: number): void {
 /**
  * Accepts `owner` and its lease, as reported by `source`. In a registry the lease is never shortened, and includes the time that the
  * owner needs to stop. The report of another follower already includes that time: if it were added again, two followers would
- * prolong a dead owner's lease for ever. (spec/ticket/lease.mu:15)
+ * prolong a dead owner's lease for ever. (spec/ticket/lease.mu)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { state } = x
@@ -1942,7 +1934,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
 
 /**
  * The ticket has lost its owner. A site revokes it in its CIB, and prepares an election.
- * (spec/ticket/lease.mu:51)
+ * (spec/ticket/lease.mu)
  */
 function loseOwner(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
@@ -1964,7 +1956,7 @@ function loseOwner(x: TicketWork, why: Reason): void {
   }
 }
 
-/** spec/ticket/lease.mu:65 */
+/** spec/ticket/lease.mu */
 function sendHeartbeat(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(85, timesLeaseFromHeartbeat(x))) {
@@ -1974,7 +1966,7 @@ function sendHeartbeat(x: TicketWork): void {
       mod(int(state.round + 1, 'spec/ticket/lease.mu:68:17'), config.rounds, 'spec/ticket/lease.mu:68:16'),
     )
     x.arm(
-      pledge,
+      pendingLease,
       delay(
         int(config.expire - div(int(2 * config.expire, '194:52'), config.drift, '194:52'), '194:36'),
         'spec/ticket/lease.mu:69:7',
@@ -1987,28 +1979,28 @@ function sendHeartbeat(x: TicketWork): void {
 
 /**
  * Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
- * (spec/ticket/lease.mu:132)
+ * (spec/ticket/lease.mu)
  */
 function markComplete(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(88, discountsBlankMembers(x))
-  x.cancel(amnesia)
+  x.cancel(restartWait)
 }
 
 /**
  * A majority has acknowledged the heartbeat. The owner extends its lease and announces it.
- * (spec/ticket/lease.mu:138)
+ * (spec/ticket/lease.mu)
  */
 function confirm(x: TicketWork): void {
   const { config, state } = x
   x.arm(
     expires,
     delay(
-      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:139:55', pledge) : config.expire,
+      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:139:55', pendingLease) : config.expire,
       'spec/ticket/lease.mu:139:5',
     ),
   )
-  x.cancel(pledge)
+  x.cancel(pendingLease)
   state.confirmed = x.wrote(89, true)
   state.promisedFor = x.wrote(90, int(config.expire + config.acquireAfter, 'spec/ticket/lease.mu:142:20'))
   recordLeaseVersion(x)
@@ -2030,7 +2022,7 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** Grants the ticket in the CIB, unless the grant has to wait. (spec/ticket/lease.mu:161) */
+/** Grants the ticket in the CIB, unless the grant has to wait. (spec/ticket/lease.mu) */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own the ticket, or may still be stopping
@@ -2046,7 +2038,7 @@ function commitTicket(x: TicketWork): void {
   writeGrant(x, true)
 }
 
-/** Follows the owner for a whole lease, and stores the length of that promise. (spec/ticket/lease.mu:198) */
+/** Follows the owner for a whole lease, and stores the length of that promise. (spec/ticket/lease.mu) */
 function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): void {
   const { config, state } = x
   if (x.asked(101, promiseCoversStop(x))) {
@@ -2064,7 +2056,7 @@ function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): v
 /**
  * A blank member can have forgotten only a promise to the site that has had a lease since this member started, so it renews that
  * promise. An update alone does not show such a lease: it may have been sent before the ticket moved.
- * (spec/ticket/lease.mu:222)
+ * (spec/ticket/lease.mu)
  */
 function recallPromise(x: TicketWork): void {
   const { config } = x
@@ -2082,7 +2074,7 @@ function recallPromise(x: TicketWork): void {
         owned,
         Math.max(
           leaseOf(x, owner, config.expire),
-          int(x.left('spec/ticket/lease.mu:225:62', amnesia) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:225:62'),
+          int(x.left('spec/ticket/lease.mu:225:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:225:62'),
         ),
       )
       markComplete(x)
@@ -2090,7 +2082,7 @@ function recallPromise(x: TicketWork): void {
   } else {}
 }
 
-/** spec/ticket/lease.mu:229 */
+/** spec/ticket/lease.mu */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(108, !has(state.armed, hold))) return // resources may still be active here
@@ -2108,7 +2100,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** Sets the owner, and ends any election, request, lease and release in progress. (spec/ticket/ticket.mu:284) */
+/** Sets the owner, and ends any election, request, lease and release in progress. */
 function resetForOwner(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
   state.leader = x.wrote(109, owner)
@@ -2130,17 +2122,17 @@ function resetForOwner(x: TicketWork, owner: NodeId | null): void {
   x.cancel(abstain)
   x.cancel(expires)
   x.cancel(lost)
-  x.cancel(again)
+  x.cancel(retryTimeout)
   x.cancel(delayTimer)
   x.cancel(renew)
   x.cancel(commit)
-  x.cancel(pledge)
+  x.cancel(pendingLease)
   x.cancel(inquiry)
 }
 
 /**
  * Starts an election, after an eligibility check. A site that has to finish a revoke, or already has the grant, skips the check.
- * (spec/ticket/election.mu:15)
+ * (spec/ticket/election.mu)
  */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
@@ -2152,12 +2144,12 @@ function elect(x: TicketWork, why: Reason): void {
     if (x.asked(128, why === 'Admin')) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   } else if (x.asked(129, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
     if (!x.asked(130, why === 'Admin' || !state.consulting)) return // it has asked
     state.reason = x.wrote(131, why)
     state.consulting = x.wrote(132, true)
-    x.emit(Consult$({ kind: 'Consult', byOperator: why === 'Admin' }))
+    x.emit(CheckEligibility$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
   }
@@ -2165,7 +2157,7 @@ function elect(x: TicketWork, why: Reason): void {
 
 /**
  * Asks all members for their votes. The term increases if the current one may have had an owner, or its vote is already cast.
- * (spec/ticket/election.mu:58)
+ * (spec/ticket/election.mu)
  */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
@@ -2197,12 +2189,12 @@ function campaign(x: TicketWork, why: Reason): void {
     }),
     others(x),
   )
-  x.arm(again, config.timeout)
+  x.arm(retryTimeout, config.timeout)
 }
 
 /**
  * Adopts a peer's term. That term may have had an owner, so a registry holds the next election in a later one.
- * (spec/ticket/election.mu:74)
+ * (spec/ticket/election.mu)
  */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
@@ -2212,7 +2204,7 @@ function skipTo(x: TicketWork, theirs: number): void {
   }
 }
 
-/** spec/ticket/election.mu:109 */
+/** spec/ticket/election.mu */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -2227,7 +2219,7 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   )
 }
 
-/** spec/ticket/election.mu:113 */
+/** spec/ticket/election.mu */
 function recordVote(x: TicketWork, choice: NodeId): void {
   const { state } = x
   state.spent = x.wrote(145, state.term)
@@ -2236,7 +2228,7 @@ function recordVote(x: TicketWork, choice: NodeId): void {
 
 /**
  * Votes once in each term. A site that was waiting to start its own election lets this one end first.
- * (spec/ticket/election.mu:119)
+ * (spec/ticket/election.mu)
  */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, state } = x
@@ -2271,11 +2263,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   x.become(156, 'Follower')
   x.cancel(delayTimer)
   if (x.asked(157, isSite(x))) {
-    x.arm(again, config.timeout)
+    x.arm(retryTimeout, config.timeout)
   }
 }
 
-/** spec/ticket/election.mu:234 */
+/** spec/ticket/election.mu */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(sites(x), keysOf(state.votes))
@@ -2318,17 +2310,16 @@ function win(x: TicketWork): void {
   sendHeartbeat(x)
 }
 
-/** Begins to collect acknowledgements for a request. (spec/ticket/ticket.mu:329) */
+/** Begins to collect acknowledgements for a request. */
 function beginRequest(x: TicketWork, request: Request): void {
   const { config, self, state } = x
   state.asked = x.wrote(165, request)
   state.acked = x.wrote(166, setOf<NodeId>([self]))
   state.blanks = x.wrote(167, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
   state.retry = x.wrote(168, 0)
-  x.arm(again, config.timeout)
+  x.arm(retryTimeout, config.timeout)
 }
 
-/** spec/ticket/ticket.mu:337 */
 function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
   const { config, state } = x
   if (request === 'OfHeartbeat') {
@@ -2361,7 +2352,6 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
   }
 }
 
-/** spec/ticket/ticket.mu:368 */
 function retransmit(x: TicketWork): void {
   const { config, state } = x
   if (!x.asked(169, state.asked !== null)) return // no request is outstanding
@@ -2370,26 +2360,26 @@ function retransmit(x: TicketWork): void {
     if (x.asked(170, state.retry < config.retries)) {
       state.retry = x.wrote(171, int(state.retry + 1, '371:16'))
       sendRequest(x, request, without(members(x), state.acked))
-      x.arm(again, config.timeout)
+      x.arm(retryTimeout, config.timeout)
     } else {
       state.asked = x.wrote(172, null)
       if (x.asked(173, request === 'OfHeartbeat')) {
         sendHeartbeat(x)
       } else if (x.asked(174, request === 'OfRevoke' && state.revoking)) {
-        x.arm(again, config.timeout)
+        x.arm(retryTimeout, config.timeout)
       }
     }
   } else {}
 }
 
-/** Whether this member runs the registry's protocol. (spec/ticket/registry-rules.mu:6) */
+/** Whether this member runs the registry's protocol. (spec/ticket/registry-rules.mu) */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
 /**
  * A heartbeat asks for a full lease, so a follower's lease outlasts the owner's even if it misses the update. boothd's heartbeat
- * carries only the remainder of the old lease. (spec/ticket/registry-rules.mu:12)
+ * carries only the remainder of the old lease. (spec/ticket/registry-rules.mu)
  */
 function promisesFullLease(x: TicketGiven): boolean {
   return strict(x)
@@ -2398,7 +2388,7 @@ function promisesFullLease(x: TicketGiven): boolean {
 /**
  * The owner numbers its heartbeats and times its lease from the sending of the acknowledged one, less an allowance for clock drift.
  * It neither renews nor grants once that lease has run out. boothd times the lease from the acknowledgement.
- * (spec/ticket/registry-rules.mu:16)
+ * (spec/ticket/registry-rules.mu)
  */
 function timesLeaseFromHeartbeat(x: TicketGiven): boolean {
   return strict(x)
@@ -2406,7 +2396,7 @@ function timesLeaseFromHeartbeat(x: TicketGiven): boolean {
 
 /**
  * A follower's lease includes `acquireAfter`, and no later message shortens it. boothd takes the latest reported lease, and waits
- * for `acquireAfter` when that has expired. (spec/ticket/registry-rules.mu:20)
+ * for `acquireAfter` when that has expired. (spec/ticket/registry-rules.mu)
  */
 function promiseCoversStop(x: TicketGiven): boolean {
   return strict(x)
@@ -2414,7 +2404,7 @@ function promiseCoversStop(x: TicketGiven): boolean {
 
 /**
  * While its lease runs, a follower rejects the heartbeats and vote requests of other sites. boothd accepts a heartbeat whose term is
- * not older, and a vote request with the reason `StepDown`. (spec/ticket/registry-rules.mu:24)
+ * not older, and a vote request with the reason `StepDown`. (spec/ticket/registry-rules.mu)
  */
 function honoursRunningLease(x: TicketGiven): boolean {
   return strict(x)
@@ -2422,7 +2412,7 @@ function honoursRunningLease(x: TicketGiven): boolean {
 
 /**
  * A follower records the latest term for which it promised the lease, so that a delayed revoke, release or vote request of an
- * earlier term cannot end it. (spec/ticket/registry-rules.mu:28)
+ * earlier term cannot end it. (spec/ticket/registry-rules.mu)
  */
 function guardsPromisedTerm(x: TicketGiven): boolean {
   return strict(x)
@@ -2430,7 +2420,7 @@ function guardsPromisedTerm(x: TicketGiven): boolean {
 
 /**
  * No message takes a member back to a term before the latest that had an owner. A restart therefore finds the term of its promise,
- * and a site never owns the ticket again in a term that it has ended. (spec/ticket/registry-rules.mu:32)
+ * and a site never owns the ticket again in a term that it has ended. (spec/ticket/registry-rules.mu)
  */
 function keepsTermsInOrder(x: TicketGiven): boolean {
   return strict(x)
@@ -2439,7 +2429,7 @@ function keepsTermsInOrder(x: TicketGiven): boolean {
 /**
  * A member that starts without stored state is blank: it may have forgotten a promise. Its acknowledgement does not count towards
  * the majority of a new owner, unless all sites answer or an operator grants with `--immediate`.
- * (spec/ticket/registry-rules.mu:36)
+ * (spec/ticket/registry-rules.mu)
  */
 function discountsBlankMembers(x: TicketGiven): boolean {
   return strict(x)
@@ -2447,7 +2437,7 @@ function discountsBlankMembers(x: TicketGiven): boolean {
 
 /**
  * A member votes for one candidate in each term, and remembers that vote when a lease ends. A winner counts as having voted.
- * (spec/ticket/registry-rules.mu:41)
+ * (spec/ticket/registry-rules.mu)
  */
 function votesOncePerTerm(x: TicketGiven): boolean {
   return strict(x)
@@ -2455,7 +2445,7 @@ function votesOncePerTerm(x: TicketGiven): boolean {
 
 /**
  * A candidate with a majority waits only for the sites other than the former owner, and for no site if its own has the grant. boothd
- * waits for all members, or for the timeout. (spec/ticket/registry-rules.mu:45)
+ * waits for all members, or for the timeout. (spec/ticket/registry-rules.mu)
  */
 function electsEarly(x: TicketGiven): boolean {
   return strict(x)
@@ -2463,7 +2453,7 @@ function electsEarly(x: TicketGiven): boolean {
 
 /**
  * A term that another member has reported, or in which another candidate got a vote, may have had an owner. The next election
- * therefore uses a later term. (spec/ticket/registry-rules.mu:49)
+ * therefore uses a later term. (spec/ticket/registry-rules.mu)
  */
 function skipsContestedTerms(x: TicketGiven): boolean {
   return strict(x)
@@ -2472,7 +2462,7 @@ function skipsContestedTerms(x: TicketGiven): boolean {
 /**
  * A member rejects a heartbeat of a term that it knows to have ended, where boothd drops it. A confirmed owner then moves to a later
  * term, and so does a candidate that the rejecting member still names as the owner.
- * (spec/ticket/registry-rules.mu:53)
+ * (spec/ticket/registry-rules.mu)
  */
 function catchesUpOnTerm(x: TicketGiven): boolean {
   return strict(x)
@@ -2480,7 +2470,7 @@ function catchesUpOnTerm(x: TicketGiven): boolean {
 
 /**
  * A candidate ignores a rejection that answers an earlier request, predates a later grant, or names the site that has just released
- * the ticket. (spec/ticket/registry-rules.mu:57)
+ * the ticket. (spec/ticket/registry-rules.mu)
  */
 function ignoresStaleRejections(x: TicketGiven): boolean {
   return strict(x)
@@ -2488,7 +2478,7 @@ function ignoresStaleRejections(x: TicketGiven): boolean {
 
 /**
  * A candidate that is rejected because of a running lease waits for at least `recheck`. boothd waits for at least `timeout`.
- * (spec/ticket/registry-rules.mu:60)
+ * (spec/ticket/registry-rules.mu)
  */
 function rechecksSoon(x: TicketGiven): boolean {
   return strict(x)
@@ -2496,7 +2486,7 @@ function rechecksSoon(x: TicketGiven): boolean {
 
 /**
  * Members store that the ticket has lost its owner, and report that in `MyIndex`. An election then follows even if all of them restart.
- * (spec/ticket/registry-rules.mu:63)
+ * (spec/ticket/registry-rules.mu)
  */
 function tracksVacancy(x: TicketGiven): boolean {
   return strict(x)
@@ -2504,7 +2494,7 @@ function tracksVacancy(x: TicketGiven): boolean {
 
 /**
  * A site that knows of no owner learns from `MyIndex` of a grant that it has missed. With `inquires`, it asks periodically.
- * (spec/ticket/registry-rules.mu:66)
+ * (spec/ticket/registry-rules.mu)
  */
 function learnsMissedGrants(x: TicketGiven): boolean {
   return strict(x)
@@ -2512,7 +2502,7 @@ function learnsMissedGrants(x: TicketGiven): boolean {
 
 /**
  * The owner answers a site's `AskStatus` with a heartbeat too. The acknowledgement carries that site's current offer.
- * (spec/ticket/registry-rules.mu:69)
+ * (spec/ticket/registry-rules.mu)
  */
 function pollsOffers(x: TicketGiven): boolean {
   return strict(x)
@@ -2520,7 +2510,7 @@ function pollsOffers(x: TicketGiven): boolean {
 
 /**
  * A site revokes a grant that was in its CIB before the member started. boothd keeps it for at most one lease, and tries to reacquire
- * the ticket. (spec/ticket/registry-rules.mu:75)
+ * the ticket. (spec/ticket/registry-rules.mu)
  */
 function revokesOldGrant(x: TicketGiven): boolean {
   return strict(x)
@@ -2528,7 +2518,7 @@ function revokesOldGrant(x: TicketGiven): boolean {
 
 /**
  * A floating member that finds the grant in its cluster stands for election without an eligibility check. It renews that grant before
- * it begins a handover. (spec/ticket/registry-rules.mu:79)
+ * it begins a handover. (spec/ticket/registry-rules.mu)
  */
 function renewsInheritedGrant(x: TicketGiven): boolean {
   return strict(x)
@@ -2536,7 +2526,7 @@ function renewsInheritedGrant(x: TicketGiven): boolean {
 
 /**
  * A restarted owner that is not eligible for the election stops naming itself as the owner.
- * (spec/ticket/registry-rules.mu:82)
+ * (spec/ticket/registry-rules.mu)
  */
 function disownsWhenIneligible(x: TicketGiven): boolean {
   return strict(x)
@@ -2545,7 +2535,7 @@ function disownsWhenIneligible(x: TicketGiven): boolean {
 /**
  * Resources count as active until the site reports their stop or, if they cannot be observed, for `acquireAfter`. A `Revoke` therefore
  * means that they have stopped. Without reports, booth's protocol assumes that they stop at once.
- * (spec/ticket/registry-rules.mu:88)
+ * (spec/ticket/registry-rules.mu)
  */
 function waitsForStop(x: TicketGiven): boolean {
   return strict(x)
@@ -2553,7 +2543,7 @@ function waitsForStop(x: TicketGiven): boolean {
 
 /**
  * After a restart or the expiry of its own lease, a site whose resources may be active withholds its votes and acknowledgements until
- * they have had time to stop. (spec/ticket/registry-rules.mu:92)
+ * they have had time to stop. (spec/ticket/registry-rules.mu)
  */
 function withholdsVoteWhileActive(x: TicketGiven): boolean {
   return strict(x)
@@ -2561,7 +2551,7 @@ function withholdsVoteWhileActive(x: TicketGiven): boolean {
 
 /**
  * A former owner whose resources may be active reacquires the ticket regardless of its bid, and releases it once they have stopped.
- * (spec/ticket/registry-rules.mu:95)
+ * (spec/ticket/registry-rules.mu)
  */
 function reacquiresWhileActive(x: TicketGiven): boolean {
   return strict(x)
@@ -2569,7 +2559,7 @@ function reacquiresWhileActive(x: TicketGiven): boolean {
 
 /**
  * The owner hands the ticket over when its member or its whole cluster is shut down. boothd exits, and leaves the grant in the CIB.
- * (spec/ticket/registry-rules.mu:98)
+ * (spec/ticket/registry-rules.mu)
  */
 function handsOverOnShutdown(x: TicketGiven): boolean {
   return strict(x)
@@ -2577,7 +2567,7 @@ function handsOverOnShutdown(x: TicketGiven): boolean {
 
 /**
  * Revokes and grants are ordered by `lastOwned`, the latest term that had an owner. boothd uses `term`, which failed elections
- * raise too. (spec/ticket/registry-rules.mu:104)
+ * raise too. (spec/ticket/registry-rules.mu)
  */
 function ordersByLastOwned(x: TicketGiven): boolean {
   return strict(x)
@@ -2585,7 +2575,7 @@ function ordersByLastOwned(x: TicketGiven): boolean {
 
 /**
  * A revoke succeeds only when a majority has acknowledged it, so that no election can undo it. boothd needs no acknowledgement.
- * (spec/ticket/registry-rules.mu:107)
+ * (spec/ticket/registry-rules.mu)
  */
 function revokesByMajority(x: TicketGiven): boolean {
   return strict(x)
@@ -2593,41 +2583,41 @@ function revokesByMajority(x: TicketGiven): boolean {
 
 /**
  * A grant waits for `acquireAfter` after a revoke whose resources may still be stopping: one that is not `drained`, or that was stored
- * before a restart. (spec/ticket/registry-rules.mu:111)
+ * before a restart. (spec/ticket/registry-rules.mu)
  */
 function waitsAfterRevoke(x: TicketGiven): boolean {
   return strict(x)
 }
 
-/** spec/ticket/electorate.mu:18 */
+/** spec/ticket/electorate.mu */
 function members({ config, state }: TicketReading): SortedSet<NodeId> {
   const it = state.electorate
   if (it !== null) return it.voters
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket/electorate.mu:19 */
+/** spec/ticket/electorate.mu */
 function sites({ config, state }: TicketReading): SortedSet<NodeId> {
   const it = state.electorate
   if (it !== null) return it.sites
   return config.sites
 }
 
-/** spec/ticket/electorate.mu:20 */
+/** spec/ticket/electorate.mu */
 function mayOwn({ state }: TicketReading, site: NodeId): boolean {
   const it = state.electorate
   if (it !== null) return has(it.candidates, site)
   return true
 }
 
-/** spec/ticket/electorate.mu:21 */
+/** spec/ticket/electorate.mu */
 function ownIncarnation({ state }: TicketReading): number {
   const it = state.electorate
   if (it !== null) return it.incarnation
   return 0
 }
 
-/** spec/ticket/electorate.mu:22 */
+/** spec/ticket/electorate.mu */
 function known({ state }: TicketReading, peer: NodeId): KnownPeer | null {
   const it = state.electorate
   if (it !== null) return get(it.peers, peer)
@@ -2636,7 +2626,7 @@ function known({ state }: TicketReading, peer: NodeId): KnownPeer | null {
 
 /**
  * A site that has only its own file does not know which majority a running lease has. It may ask only for a ticket that is new, as
- * far as it knows, and only because of an operator's grant or bid. (spec/ticket/electorate.mu:26)
+ * far as it knows, and only because of an operator's grant or bid. (spec/ticket/electorate.mu)
  */
 function mayStand(x: TicketReading, why: Reason): boolean {
   const { self, state } = x
@@ -2659,7 +2649,7 @@ function mayStand(x: TicketReading, why: Reason): boolean {
 
 /**
  * A site that has only its own file waits for a voter's statement, which may cast doubt on that file.
- * (spec/ticket/electorate.mu:34)
+ * (spec/ticket/electorate.mu)
  */
 function countsVote(x: TicketReading, peer: NodeId, incarnation: number): boolean {
   const { state } = x
@@ -2670,7 +2660,7 @@ function countsVote(x: TicketReading, peer: NodeId, incarnation: number): boolea
 
 /**
  * Whether a message is from the latest process of its sender. A process without stored state may reuse the terms of an earlier one.
- * (spec/ticket/electorate.mu:40)
+ * (spec/ticket/electorate.mu)
  */
 function isLatest(x: TicketReading, peer: NodeId, incarnation: number): boolean {
   const { state } = x
@@ -2680,7 +2670,7 @@ function isLatest(x: TicketReading, peer: NodeId, incarnation: number): boolean 
 
 /**
  * Whether the sender of a heartbeat has this member's list, or a later one. A sender that reports nothing has to be trusted.
- * (spec/ticket/electorate.mu:44)
+ * (spec/ticket/electorate.mu)
  */
 function countsSameVotes(x: TicketReading, peer: NodeId, incarnation: number): boolean {
   return isLatest(x, peer, incarnation) && given(known(x, peer), it => it !== null ? it.hasList : true)
@@ -2688,7 +2678,7 @@ function countsSameVotes(x: TicketReading, peer: NodeId, incarnation: number): b
 
 /**
  * A promise covers the owner's times, if they are longer than those in this member's file.
- * (spec/ticket/electorate.mu:48)
+ * (spec/ticket/electorate.mu)
  */
 function stopTimeOf(x: TicketReading, owner: NodeId): number {
   const { config } = x
@@ -2697,7 +2687,7 @@ function stopTimeOf(x: TicketReading, owner: NodeId): number {
   return config.acquireAfter
 }
 
-/** spec/ticket/electorate.mu:50 */
+/** spec/ticket/electorate.mu */
 function leaseOf(x: TicketReading, owner: NodeId, validFor: number): number {
   const it = known(x, owner)
   if (it !== null) return Math.max(it.expire, plausible(x, validFor, owner))
@@ -2706,7 +2696,7 @@ function leaseOf(x: TicketReading, owner: NodeId, validFor: number): number {
 
 /**
  * booth's wire has seconds or milliseconds, depending on the file. A peer with the other unit must not bind this member for a
- * thousand leases. (spec/ticket/electorate.mu:54)
+ * thousand leases. (spec/ticket/electorate.mu)
  */
 function plausible(x: TicketReading, validFor: number, source: NodeId): number {
   const it = known(x, source)
@@ -2725,7 +2715,7 @@ function plausible(x: TicketReading, validFor: number, source: NodeId): number {
 
 /**
  * A term in which the owner had a lease after this member started. A model's member that never loses its state needs no evidence.
- * (spec/ticket/electorate.mu:58)
+ * (spec/ticket/electorate.mu)
  */
 function termOwnedSinceStart(x: TicketReading, owner: NodeId): number | null {
   const { config, state } = x
@@ -2734,7 +2724,7 @@ function termOwnedSinceStart(x: TicketReading, owner: NodeId): number | null {
   return state.electorate === null && !config.volatile && !config.floating ? state.term : null
 }
 
-/** spec/ticket/electorate.mu:99 */
+/** spec/ticket/electorate.mu */
 function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
   const { state } = x
   return LeaseFacts$({
@@ -2747,29 +2737,26 @@ function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
   })
 }
 
-/** spec/ticket/ticket.mu:216 */
 function others(x: TicketReading): SortedSet<NodeId> {
   const { self } = x
   return without(members(x), setOf<NodeId>([self]))
 }
 
-/** spec/ticket/ticket.mu:217 */
 function isMajority(x: TicketReading, voters: SortedSet<NodeId>): boolean {
   return 2 * size(intersect(voters, members(x))) > size(members(x))
 }
 
-/** Whether this member may have forgotten a lease that it promised. (spec/ticket/ticket.mu:219) */
+/** Whether this member may have forgotten a lease that it promised. */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return discountsBlankMembers(x) && !state.complete
 }
 
-/** spec/ticket/ticket.mu:220 */
 function isSite({ config, self }: TicketGiven): boolean {
   return has(config.sites, self)
 }
 
-/** Whether the ownership of this term is known to have ended. (spec/ticket/ticket.mu:222) */
+/** Whether the ownership of this term is known to have ended. */
 function isOver(x: TicketReading, theirs: number): boolean {
   const { state } = x
   return state.revoked
@@ -2777,12 +2764,12 @@ function isOver(x: TicketReading, theirs: number): boolean {
     : theirs < state.committed || keepsTermsInOrder(x) && theirs < state.lastOwned
 }
 
-/** A silent member does not vote, acknowledge or stand for election. (spec/ticket/ticket.mu:225) */
+/** A silent member does not vote, acknowledge or stand for election. */
 function isSilent({ config, state }: TicketReading): boolean {
   return config.floating && !(state.resumed && state.principal)
 }
 
-/** Whether site `a` wins a tie against site `b`. (spec/ticket/ticket.mu:227) */
+/** Whether site `a` wins a tie against site `b`. */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
     ? valueAt(config.positions, a, '228:73') < valueAt(config.positions, b, '228:95')
@@ -2791,36 +2778,30 @@ function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
 
 /**
  * A release needs another site that would take the ticket (`takers`). Without `assisted`, the stack has no `Candidacy` to make
- * offers, so the owner may always release. (spec/ticket/handover.mu:99)
+ * offers, so the owner may always release. (spec/ticket/handover.mu)
  */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
 
-/**
- * As far as this member knows, the ticket is revoked or was never granted.
- * (spec/ticket/status-exchange.mu:59)
- */
+/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket/status-exchange.mu) */
 function isIdle({ state }: TicketReading): boolean {
   return state.leader === null && !state.vacant
 }
 
-/** The site to which this member has promised a lease that is still running. (spec/ticket/lease.mu:8) */
+/** The site to which this member has promised a lease that is still running. (spec/ticket/lease.mu) */
 function promisee({ state }: TicketReading): NodeId | null {
   return state.phase === 'Follower' && has(state.armed, expires) ? state.leader : null
 }
 
-/**
- * Whether acknowledgements of the current heartbeat can still give this site a lease.
- * (spec/ticket/lease.mu:10)
- */
+/** Whether acknowledgements of the current heartbeat can still give this site a lease. (spec/ticket/lease.mu) */
 function awaitsLease({ state }: TicketReading): boolean {
-  return state.phase === 'Leader' && state.asked === 'OfHeartbeat' && has(state.armed, pledge)
+  return state.phase === 'Leader' && state.asked === 'OfHeartbeat' && has(state.armed, pendingLease)
 }
 
 /**
  * Whether no other site can hold a lease. A blank member, which started without stored state, may have promised one to a site that
- * does not answer, so it does not count towards the majority of a new owner. (spec/ticket/lease.mu:124)
+ * does not answer, so it does not count towards the majority of a new owner. (spec/ticket/lease.mu)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { state } = x
@@ -2833,7 +2814,7 @@ function isSoleOwner(x: TicketReading): boolean {
 /**
  * Whether a majority was bound to this site at one moment. Between the answers of two members, the first may have lost its state and
  * renewed the lease of another owner. A first lease that needs several answers therefore needs each of them twice.
- * (spec/ticket/lease.mu:128)
+ * (spec/ticket/lease.mu)
  */
 function wereBoundTogether(x: TicketReading): boolean {
   const { state } = x
@@ -2845,14 +2826,14 @@ function wereBoundTogether(x: TicketReading): boolean {
 
 /**
  * Whether this is a former owner whose resources may still be active. It reacquires the ticket regardless of its bid, and releases
- * it when they have stopped. (spec/ticket/election.mu:34)
+ * it when they have stopped. (spec/ticket/election.mu)
  */
 function isStopping(x: TicketReading): boolean {
   const { state } = x
   return reacquiresWhileActive(x) && state.active && state.reason === 'Reacquire'
 }
 
-/** A floating member's `term` begins at 0, whatever its predecessor knew. (spec/ticket/election.mu:107) */
+/** A floating member's `term` begins at 0, whatever its predecessor knew. (spec/ticket/election.mu) */
 function knownTerm(x: TicketReading): number {
   const { state } = x
   return keepsTermsInOrder(x) ? Math.max(state.term, state.lastOwned) : state.term
@@ -2860,7 +2841,7 @@ function knownTerm(x: TicketReading): number {
 
 /**
  * The members whose votes a candidate awaits until the election timeout, even if it has a majority.
- * (spec/ticket/election.mu:166)
+ * (spec/ticket/election.mu)
  */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { self, state } = x
@@ -2869,7 +2850,7 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(sites(x), setOf<NodeId>([state.former ?? self]))
 }
 
-/** The number of votes for this site. (spec/ticket/election.mu:180) */
+/** The number of votes for this site. (spec/ticket/election.mu) */
 function mine(x: TicketReading): number {
   const { self, state } = x
   return size(
@@ -2889,7 +2870,7 @@ const settings: Settings<TicketConfig> = {
     { name: 'timeout', shape: { kind: 'duration' }, optional: true },
     { name: 'retries', shape: { kind: 'int' }, optional: true },
     { name: 'acquireAfter', shape: { kind: 'duration' }, optional: true },
-    { name: 'keeps', shape: KeepingShape, optional: true },
+    { name: 'keeps', source: 'protocol', shape: ProtocolShape, optional: true },
     { name: 'drift', shape: { kind: 'int' }, optional: true },
     { name: 'rounds', shape: { kind: 'int' }, optional: true },
     { name: 'recheck', shape: { kind: 'duration' }, optional: true },
@@ -3352,10 +3333,10 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'consulting', shape: { kind: 'bool' }, durable: false },
     { name: 'former', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'deferred', shape: { kind: 'int' }, durable: false },
-    { name: 'spent', shape: { kind: 'int' }, durable: false },
-    { name: 'spentOn', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
+    { name: 'spent', source: 'votedTerm', shape: { kind: 'int' }, durable: false },
+    { name: 'spentOn', source: 'votedCandidate', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
-    { name: 'pledged', shape: { kind: 'int' }, durable: false },
+    { name: 'pledged', source: 'promisedTerm', shape: { kind: 'int' }, durable: false },
     {
       name: 'votes',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } },
@@ -3386,19 +3367,18 @@ const rules: Rules<TicketConfig, TicketState> = {
   draft: (before, write) => produce<TicketState, Open<TicketState>>(before, write),
 }
 
-/** spec/ticket/ticket.mu:60 */
 export const Ticket: Machine<TicketConfig, TicketState, {
   hears: ElectorateChanged
     | CheckLease
     | Resume
-    | Standing
+    | CandidacyChanged
     | SiteUnavailable
     | RevokeTicket
     | ReleaseTicket
     | ShutDown
     | SiteReported
     | GrantFound
-    | Consulted
+    | EligibilityChecked
     | GrantTicket,
   emits: LeaseChecked
     | Delegate
@@ -3408,7 +3388,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     | RevokeCompleted
     | MayExit
     | WriteTicket
-    | Consult
+    | CheckEligibility
     | Elected
     | Declined
     | Renewing
@@ -3428,22 +3408,22 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket/ticket',
-  hash: '4c078910650a3e1b009c007af026a58a78d6a9c5d978c93785f473a9cae466c9',
+  hash: $hashes['ticket/ticket.Ticket'],
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,
   timers: [
     { kind: 'record', name: 'expires', tag: true, fields: [] },
     { kind: 'record', name: 'lost', tag: true, fields: [] },
-    { kind: 'record', name: 'again', tag: true, fields: [] },
+    { kind: 'record', name: 'again', source: 'retryTimeout', tag: true, fields: [] },
     { kind: 'record', name: 'delay', tag: true, fields: [] },
     { kind: 'record', name: 'renew', tag: true, fields: [] },
     { kind: 'record', name: 'commit', tag: true, fields: [] },
     { kind: 'record', name: 'stopping', tag: true, fields: [] },
-    { kind: 'record', name: 'pledge', tag: true, fields: [] },
+    { kind: 'record', name: 'pledge', source: 'pendingLease', tag: true, fields: [] },
     { kind: 'record', name: 'hold', tag: true, fields: [] },
     { kind: 'record', name: 'grace', tag: true, fields: [] },
-    { kind: 'record', name: 'amnesia', tag: true, fields: [] },
+    { kind: 'record', name: 'amnesia', source: 'restartWait', tag: true, fields: [] },
     { kind: 'record', name: 'inherited', tag: true, fields: [] },
     { kind: 'record', name: 'abstain', tag: true, fields: [] },
     { kind: 'record', name: 'announce', tag: true, fields: [] },
@@ -3466,14 +3446,14 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     ElectorateChangedShape,
     CheckLeaseShape,
     ResumeShape,
-    StandingShape,
+    CandidacyChangedShape,
     SiteUnavailableShape,
     RevokeTicketShape,
     ReleaseTicketShape,
     ShutDownShape,
     SiteReportedShape,
     GrantFoundShape,
-    ConsultedShape,
+    EligibilityCheckedShape,
     GrantTicketShape,
   ],
   sends: [
@@ -3497,7 +3477,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     RevokeCompletedShape,
     MayExitShape,
     WriteTicketShape,
-    ConsultShape,
+    CheckEligibilityShape,
     ElectedShape,
     DeclinedShape,
     RenewingShape,

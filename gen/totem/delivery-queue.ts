@@ -3,7 +3,14 @@
 import type { NodeId } from '../../src/core/machine.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import type { Rec, SortedSet } from '../../src/core/value.ts'
-import { type Mcasted, McastedShape, type Payload, PayloadShape, type Ring, RingShape } from '../totem/types.ts'
+import {
+  type Payload,
+  PayloadShape,
+  type Ring,
+  RingShape,
+  type SequencedMessage,
+  SequencedMessageShape,
+} from '../totem/types.ts'
 
 /**
  * The queue between the ring and the machines above it, which lets the token circulate while the controller plans.
@@ -18,44 +25,32 @@ import { type Mcasted, McastedShape, type Payload, PayloadShape, type Ring, Ring
  * in time (`StalledNode`).
  */
 
-/** spec/totem/delivery-queue.mu:14 */
 export type RingEvent =
-  | Rec & { readonly kind: 'MessageEvent'; readonly message: Mcasted }
+  | Rec & { readonly kind: 'MessageEvent'; readonly message: SequencedMessage }
   | Rec & { readonly kind: 'TransitionalEvent'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
   | Rec & { readonly kind: 'RegularEvent'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/**
- * From the runtime: pass on this many events, of which the first has `waited` so long.
- * (spec/totem/delivery-queue.mu:20)
- */
+/** From the runtime: pass on this many events, of which the first has `waited` so long. */
 export type TakeDeliveries = Rec & { readonly kind: 'TakeDeliveries'; readonly count: number; readonly waited: number }
 
-/**
- * Internal: this event is passed on after all consequences of the previous one.
- * (spec/totem/delivery-queue.mu:22)
- */
+/** Internal: this event is passed on after all consequences of the previous one. */
 export type Dequeued = Rec & { readonly kind: 'Dequeued'; readonly event: RingEvent }
 
 /**
  * From a machine above: until the queue advances, show it each waiting payload that is not fragmented, with `PayloadQueued`.
- * (spec/totem/delivery-queue.mu:24)
  */
 export type LookAhead = Rec & { readonly kind: 'LookAhead' }
 
-/** spec/totem/delivery-queue.mu:25 */
 export type PayloadQueued = Rec & { readonly kind: 'PayloadQueued'; readonly payload: Payload }
 
-/**
- * To the runtime: this node must halt, because its queue has not advanced in time or is `full`.
- * (spec/totem/delivery-queue.mu:27)
- */
+/** To the runtime: this node must halt, because its queue has not advanced in time or is `full`. */
 export type DeliveriesStalled = Rec & { readonly kind: 'DeliveriesStalled'; readonly full: boolean }
 
 export const RingEventShape: EnumShape = {
   kind: 'enum',
   name: 'RingEvent',
   cases: [
-    { name: 'MessageEvent', fields: [{ name: 'message', shape: McastedShape }] },
+    { name: 'MessageEvent', fields: [{ name: 'message', shape: SequencedMessageShape }] },
     {
       name: 'TransitionalEvent',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],

@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -52,32 +53,26 @@ import {
 const file = 'spec/totem/sync.mu'
 const { itemAt } = partialOps(file)
 
-/** Up: this service must now multicast its state. (spec/totem/sync.mu:19) */
+/** Up: this service must now multicast its state. */
 export type Turn = Rec & { readonly kind: 'Turn'; readonly service: number }
 
 /**
  * Up: replaces `Turn` in an abstract membership that has no list of services. This member must now multicast its state.
- * (spec/totem/sync.mu:21)
  */
-export type Speak = Rec & { readonly kind: 'Speak' }
+export type SyncTurn = Rec & { readonly kind: 'Speak' }
 
-/**
- * Up: every member has finished this service's turn, so the service applies the state that it received.
- * (spec/totem/sync.mu:23)
- */
+/** Up: every member has finished this service's turn, so the service applies the state that it received. */
 export type Activate = Rec & { readonly kind: 'Activate'; readonly service: number }
 
 /**
  * Down: on this ring, the service's turn must not end before its `Release`. It has effect only until the service has handled `Turn`.
- * (spec/totem/sync.mu:25)
  */
 export type Hold = Rec & { readonly kind: 'Hold'; readonly service: number }
 
-/** spec/totem/sync.mu:26 */
 export type Release = Rec & { readonly kind: 'Release'; readonly service: number }
 
-/** Internal: the service has queued the messages of its turn. (spec/totem/sync.mu:28) */
-export type Said = Rec & { readonly kind: 'Said' }
+/** Internal: the service has queued the messages of its turn. */
+export type TurnQueued = Rec & { readonly kind: 'Said' }
 
 export const TurnShape: RecordShape = {
   kind: 'record',
@@ -86,7 +81,7 @@ export const TurnShape: RecordShape = {
   fields: [{ name: 'service', shape: { kind: 'int' } }],
 }
 
-export const SpeakShape: RecordShape = { kind: 'record', name: 'Speak', tag: true, fields: [] }
+export const SyncTurnShape: RecordShape = { kind: 'record', name: 'Speak', source: 'SyncTurn', tag: true, fields: [] }
 
 export const ActivateShape: RecordShape = {
   kind: 'record',
@@ -109,14 +104,20 @@ export const ReleaseShape: RecordShape = {
   fields: [{ name: 'service', shape: { kind: 'int' } }],
 }
 
-export const SaidShape: RecordShape = { kind: 'record', name: 'Said', tag: true, fields: [] }
+export const TurnQueuedShape: RecordShape = {
+  kind: 'record',
+  name: 'Said',
+  source: 'TurnQueued',
+  tag: true,
+  fields: [],
+}
 
 const Ring$ = maker<Ring>('rep', 'seq')
 const ServiceBuild$ = maker<Payload>('kind', 'ring', 'services')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Activate$ = maker<Activate>('kind', 'service')
 const Barrier$ = maker<Payload>('kind', 'ring')
-const Said$ = maker<Said>('kind')
+const TurnQueued$ = maker<TurnQueued>('kind')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Turn$ = maker<Turn>('kind', 'service')
 
@@ -204,7 +205,7 @@ function react(name: string, phase: SyncPhase): Reaction<SyncWork> {
       .with('Idle', () => ignoring('the ring is synchronised'))
       .exhaustive())
     .with('Said', () => match<SyncPhase, Reaction<SyncWork>>(phase)
-      .with('Turning', () => x => onSaid(x))
+      .with('Turning', () => x => onTurnQueued(x))
       .with('Idle', 'Building', () => ignoring('a new ring came in between'))
       .exhaustive())
     .with('Hold', () => (x, { body }) => onHold(x, body as Hold))
@@ -212,7 +213,6 @@ function react(name: string, phase: SyncPhase): Reaction<SyncWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/sync.mu:53 */
 function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   x.become(3, 'Building')
@@ -226,7 +226,6 @@ function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): voi
   }))
 }
 
-/** spec/totem/sync.mu:62 */
 function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { config, state } = x
   if (!x.asked(8, payload.kind === 'ServiceBuild')) return x.refuse(8) // no service has its turn yet
@@ -246,7 +245,6 @@ function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): voi
   } else {}
 }
 
-/** spec/totem/sync.mu:73 */
 function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (!x.asked(14, payload.kind === 'Barrier')) return x.refuse(14) // of a service
@@ -262,31 +260,28 @@ function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void
   } else {}
 }
 
-/** The barrier is queued after the service's own messages. (spec/totem/sync.mu:96) */
-function onSaid(x: SyncWork): void {
+/** The barrier is queued after the service's own messages. */
+function onTurnQueued(x: SyncWork): void {
   const { state } = x
   // the service is not done yet
   if (!x.asked(19, !has(state.held, itemAt(state.turns, 0, '97:10')))) return x.refuse(19)
   x.emit(Multicast$({ kind: 'Multicast', payload: Barrier$({ kind: 'Barrier', ring: state.ring }) }))
 }
 
-/** spec/totem/sync.mu:102 */
 function onHold(x: SyncWork, { service }: Hold): void {
   const { state } = x
   state.held = x.wrote(20, union(state.held, setOf<number>([service])))
 }
 
-/** spec/totem/sync.mu:103 */
 function onRelease(x: SyncWork, { service }: Release): void {
   const { state } = x
   if (!x.asked(21, has(state.held, service))) return x.refuse(21) // the service is not held
   state.held = x.wrote(22, without(state.held, setOf<number>([service])))
   if (x.asked(23, size(state.turns) !== 0 && itemAt(state.turns, 0, '107:24') === service)) {
-    x.emit(Said$({ kind: 'Said' }))
+    x.emit(TurnQueued$({ kind: 'Said' }))
   }
 }
 
-/** spec/totem/sync.mu:84 */
 function next(x: SyncWork): void {
   const { state } = x
   state.done = x.wrote(0, emptySet<NodeId>())
@@ -295,7 +290,7 @@ function next(x: SyncWork): void {
     x.emit(SyncDone$({ kind: 'SyncDone', ring: state.ring }))
   } else {
     x.emit(Turn$({ kind: 'Turn', service: itemAt(state.turns, 0, '90:26') }))
-    x.emit(Said$({ kind: 'Said' }))
+    x.emit(TurnQueued$({ kind: 'Said' }))
   }
 }
 
@@ -355,24 +350,23 @@ const rules: Rules<SyncConfig, SyncState> = {
   draft: (before, write) => produce<SyncState, Open<SyncState>>(before, write),
 }
 
-/** spec/totem/sync.mu:30 */
 export const Sync: Machine<SyncConfig, SyncState, {
-  hears: Regular | Deliver | Said | Hold | Release,
-  emits: SyncDone | Turn | Said | Multicast | Activate,
+  hears: Regular | Deliver | TurnQueued | Hold | Release,
+  emits: SyncDone | Turn | TurnQueued | Multicast | Activate,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Sync',
   module: 'totem/sync',
-  hash: '0bdb9aacd0d09e31d41333a0b64fbd8e65aefd4e1ebb0230411b6ca27a758660',
+  hash: $hashes['totem/sync.Sync'],
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [RegularShape, DeliverShape, SaidShape, HoldShape, ReleaseShape],
+  hears: [RegularShape, DeliverShape, TurnQueuedShape, HoldShape, ReleaseShape],
   sends: [],
-  emits: [SyncDoneShape, TurnShape, SaidShape, MulticastShape, ActivateShape],
+  emits: [SyncDoneShape, TurnShape, TurnQueuedShape, MulticastShape, ActivateShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),
@@ -380,3 +374,9 @@ export const Sync: Machine<SyncConfig, SyncState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),
 }
+
+// The serialised names, for programs that import them.
+export type Speak = SyncTurn
+export const SpeakShape = SyncTurnShape
+export type Said = TurnQueued
+export const SaidShape = TurnQueuedShape

@@ -1,12 +1,16 @@
-import type { RecordShape } from '../core/shape.ts'
+import path from 'node:path'
+import type { Span } from '../core/diagnostic.ts'
+import type { Declared, RecordShape } from '../core/shape.ts'
+import { sourceNameOf } from '../core/source-names.ts'
 import { show } from '../lang/elaborate/types.ts'
 import { formatExpr } from '../lang/format.ts'
 import { isForModels, isLibrary } from '../lang/library.ts'
 import { memberIndex } from '../lang/positions.ts'
 import type { Expr } from '../lang/tree.ts'
 import type { TField, TMachine, TProgram } from '../lang/typed.ts'
-import { edgesOf, nameOf } from './edges.ts'
+import { edgesOf } from './edges.ts'
 import { banner } from './module.ts'
+import type { Project } from './specifier.ts'
 
 /** Each machine that runs, with the unique name of its page in gen/, without `.md`. */
 export function pageNames(program: TProgram): { readonly machine: TMachine; readonly name: string }[] {
@@ -24,25 +28,47 @@ export function pageNames(program: TProgram): { readonly machine: TMachine; read
 }
 
 /** The Markdown reference page of a machine: its phases, inputs, configuration, state, timers, messages and signals. */
-export function emitPage(machine: TMachine): string {
+export function emitPage(machine: TMachine, project?: Project): string {
+  const style = project ? projectStyle(machine) : shippedStyle(machine)
   const parts = [
     `<!-- ${banner(machine.file)} -->`,
     `# ${machine.name}`,
     ...(machine.doc.length > 0 ? [machine.doc.join('\n')] : []),
-    `A ${machine.kind} of ${sourceLink(machine.file, machine.span.line)}.`,
-    ...diagram(machine),
-    ...inputs(machine),
-    ...configuration(machine),
-    ...state(machine),
-    ...timers(machine),
-    ...messagesAndSignals(machine),
+    `A ${machine.kind} of ${style.home}.`,
+    ...diagram(machine, style),
+    ...inputs(machine, style),
+    ...configuration(machine, style),
+    ...state(machine, style),
+    ...timers(machine, style),
+    ...messagesAndSignals(machine, style),
   ]
   return `${parts.join('\n\n')}\n`
 }
 
-/** A link from gen/ to a line of a spec. */
-function sourceLink(file: string, line: number, text = `${file}:${line}`): string {
-  return `[${text}](../${file}#L${line})`
+/** How a page refers to the spec. */
+interface Style {
+  /** A link from gen/ to the machine. */
+  readonly home: string
+  readonly link: (span: Span) => string
+  readonly nameOf: (declared: Declared) => string
+}
+
+/** Muster's own pages link to files and not to lines, so that an edit of a handler leaves them unchanged. */
+function shippedStyle({ file }: TMachine): Style {
+  return {
+    home: `[${file}](../${file})`,
+    link: span => `[${path.posix.basename(span.file ?? file)}](../${span.file ?? file})`,
+    nameOf: sourceNameOf,
+  }
+}
+
+/** The pages of a project keep their released form, so that `gen --check` passes after an upgrade. */
+function projectStyle({ file, span: { line } }: TMachine): Style {
+  return {
+    home: `[${file}:${line}](../${file}#L${line})`,
+    link: span => `[line ${span.line}](../${span.file ?? file}#L${span.line})`,
+    nameOf: declared => declared.name,
+  }
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -57,29 +83,29 @@ function section(title: string, head: readonly string[], rows: readonly (readonl
 
 const code = (text: string) => `\`${text}\``
 
-function diagram(machine: TMachine): string[] {
+function diagram(machine: TMachine, style: Style): string[] {
   if (machine.phases.length === 0) return []
-  const edges = edgesOf(machine).map(edge => `  ${edge.from} --> ${edge.to}: ${edge.inputs.join(', ')}`)
+  const edges = edgesOf(machine, style.nameOf).map(edge => `  ${edge.from} --> ${edge.to}: ${edge.inputs.join(', ')}`)
   const drawn = ['```mermaid', 'stateDiagram-v2', `  [*] --> ${machine.phases[0]}`, ...edges, '```']
   return ['## Phases', drawn.join('\n'), 'Every change of phase that the text allows; guards may rule some out.']
 }
 
-function inputs(machine: TMachine): string[] {
+function inputs(machine: TMachine, style: Style): string[] {
   const phases = machine.phases.length > 0 ? machine.phases : ['']
   const all = [
     ...machine.handlers.map(one => ({
       input: one.input,
-      name: nameOf(one),
+      name: one.shape ? style.nameOf(one.shape) : one.input,
       start: memberIndex(machine, one),
       phases: one.phases,
-      cell: sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`),
+      cell: style.link(one.span),
     })),
     ...machine.ignores.map(one => ({
       input: one.input,
-      name: one.shape.name,
+      name: style.nameOf(one.shape),
       start: memberIndex(machine, one),
       phases: one.phases,
-      cell: `ignored: ${one.reason ?? sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`)}`,
+      cell: `ignored: ${one.reason ?? style.link(one.span)}`,
     })),
   ].sort((a, b) => a.start - b.start)
   const names = [...new Set(all.map(one => one.name))]
@@ -108,24 +134,22 @@ function meaning(field: TField): string {
   return field.doc.join(' ')
 }
 
-function configuration(machine: TMachine): string[] {
+function configuration(machine: TMachine, style: Style): string[] {
   const rows = machine.config.map(field => [
-    code(field.name),
-    code(show(field.shape)),
+    code(style.nameOf(field)),
+    code(show(field.shape, style.nameOf)),
     initialText(machine, field.name, ['config']) || 'must be given',
     meaning(field),
   ])
-  const refused = machine.requires.map(
-    one => `- ${one.reason} (${sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`)})`,
-  )
+  const refused = machine.requires.map(one => `- ${one.reason} (${style.link(one.span)})`)
   const refusals = refused.length > 0 ? ['A configuration is refused with:', refused.join('\n')] : []
   return [...section('Configuration', ['setting', 'type', 'default', 'meaning'], rows), ...refusals]
 }
 
-function state(machine: TMachine): string[] {
+function state(machine: TMachine, style: Style): string[] {
   const rows = machine.state.map(field => [
-    code(field.name),
-    code(show(field.shape)),
+    code(style.nameOf(field)),
+    code(show(field.shape, style.nameOf)),
     initialText(machine, field.name, ['state', 'durable']),
     field.durable ? 'on disk' : field.phases ? `in ${field.phases.join(', ')}` : 'in memory',
     meaning(field),
@@ -133,22 +157,22 @@ function state(machine: TMachine): string[] {
   return section('State', ['field', 'type', 'at first', 'kept', 'meaning'], rows)
 }
 
-function timers(machine: TMachine): string[] {
+function timers(machine: TMachine, style: Style): string[] {
   const rows = machine.timers.map(timer => {
     const decl = machine.decl.parts.find(part => part.kind === 'timer' && part.name.text === timer.shape.name)
     const text = (expr: Expr | undefined) => (expr ? code(formatExpr(expr)) : '')
     const [least, most] = decl?.kind === 'timer' ? [text(decl.least), text(decl.most)] : ['', '']
-    return [code(signature(timer.shape)), most ? `${least} to ${most}` : least, timer.doc.join(' ')]
+    return [code(signature(timer.shape, style)), most ? `${least} to ${most}` : least, timer.doc.join(' ')]
   })
   return section('Timers', ['timer', 'fires after', 'meaning'], rows)
 }
 
-function signature(shape: RecordShape): string {
-  if (shape.fields.length === 0) return shape.name
-  return `${shape.name}(${shape.fields.map(field => `${field.name}: ${show(field.shape)}`).join(', ')})`
+function signature(shape: RecordShape, style: Style): string {
+  if (shape.fields.length === 0) return style.nameOf(shape)
+  return `${style.nameOf(shape)}(${shape.fields.map(field => `${style.nameOf(field)}: ${show(field.shape, style.nameOf)}`).join(', ')})`
 }
 
-function messagesAndSignals(machine: TMachine): string[] {
+function messagesAndSignals(machine: TMachine, style: Style): string[] {
   const inputShapes = (input: 'message' | 'signal') => {
     const shapes = [...machine.handlers, ...machine.ignores].flatMap(one =>
       one.input === input && one.shape ? [one.shape] : [],
@@ -156,7 +180,7 @@ function messagesAndSignals(machine: TMachine): string[] {
     return shapes.filter((shape, i) => shapes.indexOf(shape) === i)
   }
   const rows = (direction: string, shapes: readonly RecordShape[]) =>
-    shapes.map(shape => [direction, code(signature(shape))])
+    shapes.map(shape => [direction, code(signature(shape, style))])
   const all = [
     ...rows('receives', inputShapes('message')),
     ...rows('sends', machine.sends),

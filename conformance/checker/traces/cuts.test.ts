@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { tags } from '../../../gen/tags.ts'
 import { rec } from '../../../src/core/value.ts'
 import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
 import { linkMachines } from '../../../src/spec-loader/load.ts'
@@ -8,12 +9,12 @@ import { recordings } from '../../suites/traces/recordings.ts'
 import { resources } from '../../suites/traces/setups.ts'
 import { boots, simulateRun, stops } from '../../suites/traces/simulate-run.ts'
 import { conform } from './conform.ts'
-import { lawsOf } from './laws.ts'
+import { linkRelease } from './linked-release.ts'
 import { report } from './report.ts'
 import { judged } from './testing/runs.ts'
 
 const { program } = await loadDaemonSpecs()
-const [laws, machineOf] = [await lawsOf(program), await linkMachines(program)]
+const [release, machineOf] = [await linkRelease(program), await linkMachines(program)]
 const origin = 100_000
 
 const plans = {
@@ -58,7 +59,7 @@ function check(nodes, keeps, { skews = [], ...window } = {}) {
   )
   return judged(
     files.filter(lines => lines.length > 0),
-    names => conform(names, laws, window),
+    names => conform(names, release, window),
   )
 }
 
@@ -135,7 +136,7 @@ test('a violation that ended before the window does not count, and one that last
 })
 
 test('a node that was wrongly declared to be off is found when it forms a ring', () => {
-  const confirm = rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })
+  const confirm = rec({ kind: tags.SubmitRequest, id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })
   plans.confirmed = {
     nodes: 3,
     seed: 1,

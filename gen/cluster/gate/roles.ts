@@ -8,7 +8,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import { isFailureWaived } from '../../cluster/gate/limits.ts'
 import { isActionEntry, isMonitorEntry, lastAction, showsFailure } from '../../cluster/history-entries.ts'
 import { type Instance, InstanceShape, type Job } from '../../cluster/outcomes.ts'
-import { type Cib, type History, type Outcome, OutcomeShape } from '../../policy/cib.ts'
+import { type Cib, type History, type OpHistoryEntry, OpHistoryEntryShape } from '../../policy/cib.ts'
 import {
   exitInvalidParameter,
   exitNotInstalled,
@@ -38,20 +38,15 @@ import { promoted, started, stopped } from '../../policy/state.ts'
 const file = 'spec/cluster/gate/roles.mu'
 const { itemAt } = partialOps(file)
 
-/** spec/cluster/gate/roles.mu:16 */
 export type RoleBasis =
   | Rec & { readonly kind: 'FromResults' }
   | Rec & { readonly kind: 'PromotionBegun' }
   | Rec & { readonly kind: 'ArrivalExpected' }
-  | Rec & { readonly kind: 'ConfirmedAfter'; readonly action: Outcome | null }
+  | Rec & { readonly kind: 'ConfirmedAfter'; readonly action: OpHistoryEntry | null }
 
-/** spec/cluster/gate/roles.mu:25 */
 export type RoleRecord = Rec & { readonly role: number; readonly basis: RoleBasis }
 
-/**
- * At startup: the instances that earlier daemons may have left active since the machine has booted.
- * (spec/cluster/gate/roles.mu:145)
- */
+/** At startup: the instances that earlier daemons may have left active since the machine has booted. */
 export type ActiveSinceBoot = Rec & { readonly kind: 'ActiveSinceBoot'; readonly instances: SortedSet<Instance> }
 
 export const RoleBasisShape: EnumShape = {
@@ -61,7 +56,7 @@ export const RoleBasisShape: EnumShape = {
     { name: 'FromResults', fields: [] },
     { name: 'PromotionBegun', fields: [] },
     { name: 'ArrivalExpected', fields: [] },
-    { name: 'ConfirmedAfter', fields: [{ name: 'action', shape: { kind: 'option', of: OutcomeShape } }] },
+    { name: 'ConfirmedAfter', fields: [{ name: 'action', shape: { kind: 'option', of: OpHistoryEntryShape } }] },
   ],
 }
 
@@ -91,25 +86,19 @@ export const noRecord: RoleRecord = RoleRecord$({ role: stopped, basis: FromResu
 /** An instance that an earlier daemon has left on a machine that has not been reset since. */
 export const leftActive: RoleRecord = RoleRecord$({ role: promoted, basis: FromResults$({ kind: 'FromResults' }) })
 
-/** spec/cluster/gate/roles.mu:32 */
 export function roleIn(record: RoleRecord): number {
   return same(record.basis, PromotionBegun$({ kind: 'PromotionBegun' })) ? promoted : record.role
 }
 
-/** spec/cluster/gate/roles.mu:34 */
 export function instanceIn(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/**
- * Whether two numbers may denote one instance. A change of `globally-unique` adds or removes the number.
- * (spec/cluster/gate/roles.mu:36)
- */
+/** Whether two numbers may denote one instance. A change of `globally-unique` adds or removes the number. */
 export function mayBeSameNumber(one: number | null, other: number | null): boolean {
   return one === null || other === null || one === other
 }
 
-/** spec/cluster/gate/roles.mu:37 */
 export function recordsOn(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -117,7 +106,6 @@ export function recordsOn(
   return get(table, node) ?? emptyMap<Instance, RoleRecord>()
 }
 
-/** spec/cluster/gate/roles.mu:38 */
 export function recordOf(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -126,7 +114,6 @@ export function recordOf(
   return get(recordsOn(table, node), instance) ?? noRecord
 }
 
-/** spec/cluster/gate/roles.mu:41 */
 export function setRecord(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -147,7 +134,7 @@ export function setRecord(
   return table2
 }
 
-/** The nodes on which one of these resources may have at least this role. (spec/cluster/gate/roles.mu:49) */
+/** The nodes on which one of these resources may have at least this role. */
 export function recordedHolders(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   names: SortedSet<string>,
@@ -162,7 +149,7 @@ export function recordedHolders(
 
 /**
  * The role that an instance may have from the beginning of an action, whatever its result. If an instance without a record has to be
- * stopped, nothing is known of its role. (spec/cluster/gate/roles.mu:56)
+ * stopped, nothing is known of its role.
  */
 export function roleDuring(task: string, before2: number): number {
   return task === taskMonitor
@@ -172,7 +159,7 @@ export function roleDuring(task: string, before2: number): number {
         : Math.max(before2, started)
 }
 
-/** An action begins. `mayArrive`: a migration can still reach the node. (spec/cluster/gate/roles.mu:62) */
+/** An action begins. `mayArrive`: a migration can still reach the node. */
 export function afterBeginning(record: RoleRecord, task: string, mayArrive: boolean): RoleRecord {
   return task === taskPromote
     ? RoleRecord$({ role: Math.max(record.role, started), basis: PromotionBegun$({ kind: 'PromotionBegun' }) })
@@ -186,16 +173,16 @@ export function afterBeginning(record: RoleRecord, task: string, mayArrive: bool
       })
 }
 
-/** A migration to the node begins. (spec/cluster/gate/roles.mu:71) */
+/** A migration to the node begins. */
 export function expectingArrival(record: RoleRecord): RoleRecord {
   return RoleRecord$({ role: Math.max(roleIn(record), started), basis: ArrivalExpected$({ kind: 'ArrivalExpected' }) })
 }
 
 /**
  * The role that a result proves, if any. `waived`: the operation has `on-fail=ignore`. For a stop or a demotion, that is the operator's
- * standing confirmation, provided that the agent is installed. (spec/cluster/gate/roles.mu:76)
+ * standing confirmation, provided that the agent is installed.
  */
-export function roleProvenBy(o: Outcome, waived: boolean): number | null {
+export function roleProvenBy(o: OpHistoryEntry, waived: boolean): number | null {
   const succeeded = o.status === statusDone && !showsFailure(o)
   if (o.task === taskMonitor) {
     return succeeded ? roleShownBy(o.code) : null
@@ -204,17 +191,16 @@ export function roleProvenBy(o: Outcome, waived: boolean): number | null {
   return counts ? get(mapOf<string, number>([[taskStop, stopped], [taskDemote, started]]), o.task) : null
 }
 
-/** Whether the scheduler takes no notice of this failed probe. (spec/cluster/gate/roles.mu:84) */
-export function isMasked(o: Outcome, waived: boolean): boolean {
+/** Whether the scheduler takes no notice of this failed probe. */
+export function isMasked(o: OpHistoryEntry, waived: boolean): boolean {
   return waived || among<number>(o.code, exitInvalidParameter, exitNotInstalled) || o.status === statusNotInstalled
 }
 
 /**
  * The role that a result allows if it proves none. A failed probe allows any. As in Pacemaker, a missing agent and rejected parameters
  * are no sign of an active instance, but they do not lower the role of one that is known.
- * (spec/cluster/gate/roles.mu:89)
  */
-export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): number {
+export function roleAllowedBy(o: OpHistoryEntry, waived: boolean, before2: number): number {
   if (o.task === taskMonitor && o.interval === 0 && showsFailure(o) && !isMasked(o, waived)) {
     return promoted
   }
@@ -222,11 +208,8 @@ export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): num
   return Math.max(roleDuring(o.task, before2), shown)
 }
 
-/**
- * An action or a recurring monitor has ended. `isLatest`: nothing has begun or been seen since.
- * (spec/cluster/gate/roles.mu:98)
- */
-export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLatest: boolean): RoleRecord {
+/** An action or a recurring monitor has ended. `isLatest`: nothing has begun or been seen since. */
+export function afterEntry(record: RoleRecord, o: OpHistoryEntry, waived: boolean, isLatest: boolean): RoleRecord {
   const proven = roleProvenBy(o, waived)
   const raised = Math.max(record.role, proven ?? roleAllowedBy(o, waived, record.role))
   if (!isLatest || same(record.basis, ArrivalExpected$({ kind: 'ArrivalExpected' }))) {
@@ -242,23 +225,20 @@ export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLa
   })
 }
 
-/** spec/cluster/gate/roles.mu:110 */
-export function hasPendingAction(entries: List<Outcome>): boolean {
+export function hasPendingAction(entries: List<OpHistoryEntry>): boolean {
   return entries.items.some(o => isActionEntry(o) && o.status === statusPending)
 }
 
-/** spec/cluster/gate/roles.mu:112 */
-export function isRoleResult(o: Outcome): boolean {
+export function isRoleResult(o: OpHistoryEntry): boolean {
   return (isActionEntry(o) || isMonitorEntry(o)) && o.status !== statusPending
 }
 
-/** spec/cluster/gate/roles.mu:113 */
-export function isWaived(cib: Cib, history: History, o: Outcome): boolean {
+export function isWaived(cib: Cib, history: History, o: OpHistoryEntry): boolean {
   return isActionEntry(o) && showsFailure(o) && isFailureWaived(cib, history.name, o.task)
 }
 
-/** A result is delivered. `history` has recorded it. (spec/cluster/gate/roles.mu:117) */
-export function afterDelivery(record: RoleRecord, o: Outcome, history: History, cib: Cib): RoleRecord {
+/** A result is delivered. `history` has recorded it. */
+export function afterDelivery(record: RoleRecord, o: OpHistoryEntry, history: History, cib: Cib): RoleRecord {
   return isRoleResult(o)
     ? afterEntry(record, o, isWaived(cib, history, o), !hasPendingAction(history.outcomes))
     : record
@@ -266,7 +246,6 @@ export function afterDelivery(record: RoleRecord, o: Outcome, history: History, 
 
 /**
  * Applies a reported history, which may have results that were never delivered. It lowers the role only if it `isCurrent`.
- * (spec/cluster/gate/roles.mu:122)
  */
 export function afterHistory(record: RoleRecord, history: History, cib: Cib, isCurrent: boolean): RoleRecord {
   let record2: RoleRecord = record
@@ -274,7 +253,7 @@ export function afterHistory(record: RoleRecord, history: History, cib: Cib, isC
     record2.basis,
     ConfirmedAfter$({ kind: 'ConfirmedAfter', action: lastAction(history.outcomes) }),
   )
-  const results = new List<Outcome>(
+  const results = new List<OpHistoryEntry>(
     history.outcomes.items.filter(o => isRoleResult(o) && !(isOverruled && isActionEntry(o))),
   )
   const isSettled = isCurrent && !hasPendingAction(history.outcomes)
@@ -294,10 +273,7 @@ export function afterHistory(record: RoleRecord, history: History, cib: Cib, isC
   return record2
 }
 
-/**
- * The instances that a node has to store, for the `ActiveSinceBoot` of its next daemon.
- * (spec/cluster/gate/roles.mu:139)
- */
+/** The instances that a node has to store, for the `ActiveSinceBoot` of its next daemon. */
 export function activeInstances(records: SortedMap<Instance, RoleRecord>): SortedSet<Instance> {
   return setOf<Instance>(pairs(records).filter(([i, record]) => roleIn(record) > stopped).map(([i, record]) => i))
 }

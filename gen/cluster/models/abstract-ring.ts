@@ -39,26 +39,26 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Released, ReleasedShape } from '../../cluster/controller.ts'
+import { type ReadyToExit, ReadyToExitShape } from '../../cluster/controller.ts'
 import { type ContactLost, ContactLostShape } from '../../cluster/disruptions.ts'
 import { type Device, type Level, type Topology, TopologyShape } from '../../cluster/fence-levels.ts'
 import {
-  type Shoot,
-  ShootShape,
-  type Shot,
-  ShotShape,
-  type Survey,
-  SurveyShape,
-  type Surveyed,
-  SurveyedShape,
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
+  type QueryTopology,
+  QueryTopologyShape,
+  type TopologyResult,
+  TopologyResultShape,
 } from '../../cluster/fencer.ts'
 import {
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  CibWordShape,
+  type ControllerMessage,
+  ControllerMessageShape,
 } from '../../cluster/messages.ts'
 import {
   type PoweredOff,
@@ -68,6 +68,7 @@ import {
   type QuorumsIntersect,
   QuorumsIntersectShape,
 } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Regular,
   RegularShape,
@@ -94,59 +95,46 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/abstract-ring.mu'
 const { int, itemAt, min, round, valueAt } = partialOps(file)
 
-/** spec/cluster/models/abstract-ring.mu:17 */
-export type Said = Rec & { readonly word: CibWord; readonly from: NodeId }
+export type OrderedMessage = Rec & { /** msg */ readonly word: ControllerMessage; readonly from: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:19 */
-export type Carry = Rec & { readonly kind: 'Carry'; readonly word: CibWord }
+export type Carry = Rec & { readonly kind: 'Carry'; /** msg */ readonly word: ControllerMessage }
 
-/**
- * With `transitional`, the messages are delivered in the transitional configuration.
- * (spec/cluster/models/abstract-ring.mu:21)
- */
-export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said>; readonly transitional: boolean }
+/** With `transitional`, the messages are delivered in the transitional configuration. */
+export type Ordered = Rec & {
+  readonly kind: 'Ordered'
+  readonly words: List<OrderedMessage>
+  readonly transitional: boolean
+}
 
-/** spec/cluster/models/abstract-ring.mu:22 */
 export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/abstract-ring.mu:23 */
 export type Ready = Rec & { readonly kind: 'Ready'; readonly ring: Ring }
 
-/** spec/cluster/models/abstract-ring.mu:24 */
 export type Synced = Rec & { readonly kind: 'Synced'; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/abstract-ring.mu:25 */
 export type Here = Rec & { readonly kind: 'Here' }
 
 /**
  * `boots` counts the machine's boots, so a daemon can tell whether the machine was off since the last daemon ran.
- * (spec/cluster/models/abstract-ring.mu:27)
  */
 export type Welcome = Rec & { readonly kind: 'Welcome'; readonly boots: number }
 
-/** spec/cluster/models/abstract-ring.mu:28 */
 export type Switch = Rec & { readonly kind: 'Switch'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:29 */
 export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:30 */
 export type KillDaemon = Rec & { readonly kind: 'KillDaemon' }
 
-/** spec/cluster/models/abstract-ring.mu:31 */
 export type Renew = Rec & { readonly kind: 'Renew' }
 
-/** spec/cluster/models/abstract-ring.mu:33 */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:34 */
 export type JoinRing = Rec & { readonly kind: 'JoinRing' }
 
-/** spec/cluster/models/abstract-ring.mu:35 */
 export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
 
-/** The daemon of this node ends. (spec/cluster/models/abstract-ring.mu:37) */
-export type Dark = Rec & { readonly kind: 'Dark' }
+/** The daemon of this node ends. */
+export type DaemonExited = Rec & { readonly kind: 'Dark' }
 
 /**
  * Faults at the ring. `Part`: a node is cut off. `Tear`: it is cut off when its next message has reached only itself. `Straddle`:
@@ -154,52 +142,43 @@ export type Dark = Rec & { readonly kind: 'Dark' }
  * next message of another member, which the rest receive only in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
  * `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
  * `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
- * (spec/cluster/models/abstract-ring.mu:44)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:45 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:46 */
 export type Straddle = Rec & { readonly kind: 'Straddle'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:47 */
 export type Overhear = Rec & { readonly kind: 'Overhear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:48 */
 export type LoseToken = Rec & { readonly kind: 'LoseToken'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:49 */
 export type BootAlone = Rec & { readonly kind: 'BootAlone' }
 
-/** spec/cluster/models/abstract-ring.mu:50 */
 export type BootTogether = Rec & { readonly kind: 'BootTogether' }
 
-/** spec/cluster/models/abstract-ring.mu:51 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/cluster/models/abstract-ring.mu:52 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:53 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
-/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:55) */
+/** The daemon of this node is killed. */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
-export const SaidShape: RecordShape = {
+export const OrderedMessageShape: RecordShape = {
   kind: 'record',
   name: 'Said',
+  source: 'OrderedMessage',
   tag: false,
-  fields: [{ name: 'word', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
 export const CarryShape: RecordShape = {
   kind: 'record',
   name: 'Carry',
   tag: true,
-  fields: [{ name: 'word', shape: CibWordShape }],
+  fields: [{ name: 'word', source: 'msg', shape: ControllerMessageShape }],
 }
 
 export const OrderedShape: RecordShape = {
@@ -207,7 +186,7 @@ export const OrderedShape: RecordShape = {
   name: 'Ordered',
   tag: true,
   fields: [
-    { name: 'words', shape: { kind: 'list', of: SaidShape } },
+    { name: 'words', shape: { kind: 'list', of: OrderedMessageShape } },
     { name: 'transitional', shape: { kind: 'bool' } },
   ],
 }
@@ -276,7 +255,13 @@ export const BootedShape: RecordShape = {
   fields: [{ name: 'boots', shape: { kind: 'int' } }],
 }
 
-export const DarkShape: RecordShape = { kind: 'record', name: 'Dark', tag: true, fields: [] }
+export const DaemonExitedShape: RecordShape = {
+  kind: 'record',
+  name: 'Dark',
+  source: 'DaemonExited',
+  tag: true,
+  fields: [],
+}
 
 export const PartShape: RecordShape = {
   kind: 'record',
@@ -350,7 +335,7 @@ const ContactLost$ = maker<ContactLost>('kind', 'machines')
 const LoseToken$ = maker<LoseToken>('kind', 'node')
 const KillDaemon$ = maker<KillDaemon>('kind')
 const Synced$ = maker<Synced>('kind', 'members')
-const Said$ = maker<Said>('word', 'from')
+const OrderedMessage$ = maker<OrderedMessage>('word', 'from')
 const Ordered$ = maker<Ordered>('kind', 'words', 'transitional')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const Switched$ = maker<Switched>('kind', 'node')
@@ -369,10 +354,10 @@ const Ready$ = maker<Ready>('kind', 'ring')
 const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
+const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
 const Switch$ = maker<Switch>('kind', 'node')
-const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
-const Dark$ = maker<Dark>('kind')
+const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
+const DaemonExited$ = maker<DaemonExited>('kind')
 
 /**
  * The device `switch` works. `broken` always fails. `foreign` has no host list and is wired to another machine, which it reboots with
@@ -409,9 +394,8 @@ export const outdatedList: Topology = Topology$({
 
 /**
  * Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
- * (spec/cluster/models/abstract-ring.mu:58)
  */
-export function isRound(msg: CibWord): boolean {
+export function isRound(msg: ControllerMessage): boolean {
   return msg.kind === 'Offers' ||
     msg.kind === 'CommitOffer' ||
     msg.kind === 'RevisionStored' ||
@@ -432,14 +416,14 @@ export interface RoomState {
   readonly highest: number
   readonly rings: SortedMap<NodeId, Ring>
   /** For each sender, a message that waits for the rest of its round, and the messages queued behind it. */
-  readonly rounds: SortedMap<NodeId, List<CibWord>>
+  readonly rounds: SortedMap<NodeId, List<ControllerMessage>>
   readonly dying: SortedSet<NodeId>
   /** The machines in `config.outside` whose daemon runs. */
   readonly present: SortedSet<NodeId>
   /** The members that have not sent `Ready` for their ring. */
   readonly unready: SortedSet<NodeId>
   /** For each sender, the messages that its last ring had not ordered. */
-  readonly carried: SortedMap<NodeId, List<CibWord>>
+  readonly carried: SortedMap<NodeId, List<ControllerMessage>>
   readonly torn: SortedSet<NodeId>
   readonly straddled: boolean
   readonly overhears: boolean
@@ -463,11 +447,11 @@ function freshOfRoom(): RoomState {
   return {
     highest: 0,
     rings: emptyMap<NodeId, Ring>(),
-    rounds: emptyMap<NodeId, List<CibWord>>(),
+    rounds: emptyMap<NodeId, List<ControllerMessage>>(),
     dying: emptySet<NodeId>(),
     present: emptySet<NodeId>(),
     unready: emptySet<NodeId>(),
-    carried: emptyMap<NodeId, List<CibWord>>(),
+    carried: emptyMap<NodeId, List<ControllerMessage>>(),
     torn: emptySet<NodeId>(),
     straddled: false,
     overhears: false,
@@ -527,7 +511,6 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:103 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(18, has(state.off, peer))) {
@@ -565,7 +548,6 @@ function onHere(x: RoomWork, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:126 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   state.dying = x.wrote(30, without(state.dying, setOf<NodeId>([peer])))
@@ -579,32 +561,27 @@ function onGone(x: RoomWork, { peer }: Gone): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:133 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/abstract-ring.mu:134 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
   state.torn = x.wrote(35, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:135 */
 function onStraddle(x: RoomWork, { alone }: Straddle): void {
   const { state } = x
   state.torn = x.wrote(36, setOf<NodeId>([alone]))
   state.straddled = x.wrote(37, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:139 */
 function onOverhear(x: RoomWork, { alone }: Overhear): void {
   const { state } = x
   state.torn = x.wrote(38, setOf<NodeId>([alone]))
   state.overhears = x.wrote(39, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:143 */
 function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   const { state } = x
   if (x.asked(40, has(keysOf(state.rings), node))) {
@@ -612,24 +589,20 @@ function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:146 */
 function onRenew(x: RoomWork, peer: NodeId): void {
   x.emit(LoseToken$({ kind: 'LoseToken', node: peer }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:147 */
 function onBootAlone(x: RoomWork): void {
   const { state } = x
   state.bootsAlone = x.wrote(41, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:148 */
 function onBootTogether(x: RoomWork): void {
   const { state } = x
   state.bootsTogether = x.wrote(42, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:149 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
@@ -644,7 +617,6 @@ function onMend(x: RoomWork): void {
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/abstract-ring.mu:153 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
@@ -660,23 +632,20 @@ function onKillAll(x: RoomWork): void {
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
   state.dying = x.wrote(45, keysOf(state.rings))
   state.rings = x.wrote(46, emptyMap<NodeId, Ring>())
-  state.rounds = x.wrote(47, emptyMap<NodeId, List<CibWord>>())
+  state.rounds = x.wrote(47, emptyMap<NodeId, List<ControllerMessage>>())
   state.unready = x.wrote(48, emptySet<NodeId>())
-  state.carried = x.wrote(49, emptyMap<NodeId, List<CibWord>>())
+  state.carried = x.wrote(49, emptyMap<NodeId, List<ControllerMessage>>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:163 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:164 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([node]) }))
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:211 */
 function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
   // the next ring has interrupted the synchronisation
@@ -685,9 +654,9 @@ function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const view = peersOf(x, peer)
   if (!x.asked(52, !meets(state.unready, view))) return x.refuse(52) // other members are not ready
   x.send(Synced$({ kind: 'Synced', members: view }), view)
-  let words: List<Said> = List.of<Said>()
+  let words: List<OrderedMessage> = List.of<OrderedMessage>()
   for (const [n, queue] of pairs(keepKeys(state.carried, view))) {
-    words = concat(words, new List<Said>(queue.items.map(msg => Said$({ word: msg, from: n }))))
+    words = concat(words, new List<OrderedMessage>(queue.items.map(msg => OrderedMessage$({ word: msg, from: n }))))
   }
   if (x.asked(53, size(words) !== 0)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
@@ -695,31 +664,38 @@ function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   state.carried = x.wrote(54, dropKeys(state.carried, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:225 */
 function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   const { state } = x
   if (!x.asked(55, has(keysOf(state.rings), peer))) return x.refuse(55) // its daemon is being killed
   if (x.asked(56, has(state.unready, peer))) {
-    state.carried = x.wrote(57, put(state.carried, peer, append(get(state.carried, peer) ?? List.of<CibWord>(), msg)))
+    state.carried = x.wrote(
+      57,
+      put(state.carried, peer, append(get(state.carried, peer) ?? List.of<ControllerMessage>(), msg)),
+    )
     return
   }
   const view = peersOf(x, peer)
-  state.rounds = x.wrote(58, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
-  let words: List<Said> = List.of<Said>()
+  state.rounds = x.wrote(
+    58,
+    put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<ControllerMessage>(), msg)),
+  )
+  let words: List<OrderedMessage> = List.of<OrderedMessage>()
   for (let turn = 0; x.asked(59, size(due(x, view)) !== 0); turn++) {
     round(turn, 100, '234:5')
     const senders = due(x, view)
     words = concat(
       words,
-      new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '236:45'), 0, '236:45'), from: n })),
+      new List<OrderedMessage>(
+        senders.items.map(
+          n => OrderedMessage$({ word: itemAt(valueAt(state.rounds, n, '236:45'), 0, '236:45'), from: n })
+        ),
       ),
     )
     state.rounds = x.wrote(
       60,
       merge(
         dropKeys(state.rounds, senders),
-        mapOf<NodeId, List<CibWord>>(
+        mapOf<NodeId, List<ControllerMessage>>(
           senders.items.filter(n2 => size(valueAt(state.rounds, n2, '237:88')) > 1).map(
             n2 => [n2, drop(valueAt(state.rounds, n2, '237:46'), 1)] as const
           ),
@@ -747,7 +723,6 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:169 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -767,7 +742,6 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:181 */
 function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
@@ -776,7 +750,6 @@ function powerOff(x: RoomWork, node: NodeId): void {
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/abstract-ring.mu:188 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
@@ -786,7 +759,6 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:194 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -799,7 +771,6 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:202 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
   state.highest = x.wrote(13, int(state.highest + 1, '203:16'))
@@ -808,19 +779,20 @@ function form(x: RoomWork, view: SortedSet<NodeId>): void {
   state.rings = x.wrote(14, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.unready = x.wrote(15, union(state.unready, view))
   for (const [n2, queue] of pairs(keepKeys(state.rounds, view))) {
-    state.carried = x.wrote(16, put(state.carried, n2, concat(get(state.carried, n2) ?? List.of<CibWord>(), queue)))
+    state.carried = x.wrote(
+      16,
+      put(state.carried, n2, concat(get(state.carried, n2) ?? List.of<ControllerMessage>(), queue)),
+    )
   }
   state.rounds = x.wrote(17, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:101 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '101:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/abstract-ring.mu:256 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
     pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '257:68'))).map(
@@ -920,7 +892,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
     { name: 'rings', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape }, durable: false },
     {
       name: 'rounds',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: CibWordShape } },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: ControllerMessageShape } },
       durable: false,
     },
     { name: 'dying', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -928,7 +900,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
     { name: 'unready', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     {
       name: 'carried',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: CibWordShape } },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: ControllerMessageShape } },
       durable: false,
     },
     { name: 'torn', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -950,10 +922,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
   draft: (before, write) => produce<RoomState, Open<RoomState>>(before, write),
 }
 
-/**
- * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/abstract-ring.mu:68)
- */
+/** Forms rings, orders their messages, and holds the power switches of all machines. */
 export const Room: Machine<RoomConfig, RoomState, {
   hears: Gone | Part | Tear | Straddle | Overhear | LoseToken | BootAlone | BootTogether | Mend | KillAll | Unplug,
   emits: PoweredOff | ContactLost | PoweredOn | LoseToken,
@@ -962,7 +931,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: '279da8364bf0f415f19c7f28c81d0f0b2f7302a3589bbf6557a5514a2fba0621',
+  hash: $hashes['cluster/models/abstract-ring.Room'],
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -1059,18 +1028,17 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
     .with('Synced', () => (x, { body }) => onSynced(x, body as Synced))
-    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
-    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Survey', () => (x, { body }) => onQueryTopology(x, body as QueryTopology))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
     .with('switches', () => (x, { body }) => onSwitches(x, body as Switches))
     .with('Switched', () => (x, { body }) => onSwitched(x, body as Switched))
     .with('tells', () => (x, { body }) => onTells(x, body as Tells))
     .with('KillDaemon', () => x => onKillDaemon(x))
     .with('Kill', () => x => onKill(x))
-    .with('Released', () => x => onReleased(x))
+    .with('Released', () => x => onReadyToExit(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:291 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   if (x.asked(1, config.joinsAtStart)) {
@@ -1078,32 +1046,27 @@ function onStart(x: RoomPortWork): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:294 */
 function onJoinRing(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:295 */
 function onRenewRing(x: RoomPortWork): void {
   const { config } = x
   x.send(Renew$({ kind: 'Renew' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:296 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(2, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:300 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:301 */
 function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   const { self, state } = x
   if (!x.asked(3, state.welcomed)) return x.refuse(3) // the input is for an earlier incarnation
@@ -1115,7 +1078,6 @@ function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:306 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, self, state } = x
   if (!x.asked(5, state.welcomed)) return x.refuse(5) // the input is for an earlier incarnation
@@ -1128,7 +1090,6 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:314 */
 function onSynced(x: RoomPortWork, { members }: Synced): void {
   const { config, state } = x
   if (!x.asked(8, state.welcomed)) return x.refuse(8) // the input is for an earlier incarnation
@@ -1145,14 +1106,12 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:328 */
-function onSurvey(x: RoomPortWork, { node }: Survey): void {
+function onQueryTopology(x: RoomPortWork, { node }: QueryTopology): void {
   const { config } = x
-  x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
+  x.emit(TopologyResult$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:329 */
-function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
+function onCallFenceAgent(x: RoomPortWork, { device, node, action }: CallFenceAgent): void {
   const { config, self } = x
   if (x.asked(10, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
     if (x.asked(11, config.lagging)) {
@@ -1163,7 +1122,7 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   } else if (x.asked(12, device === 'switch' && action === 'on' && config.unfences)) {
     x.arm(tells(node), 1000)
   } else {
-    x.emit(Shot$({
+    x.emit(FenceAgentResult$({
       kind: 'Shot',
       device,
       node,
@@ -1173,34 +1132,29 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:342 */
 function onSwitches(x: RoomPortWork, { node }: Switches): void {
   const { config } = x
   x.send(Switch$({ kind: 'Switch', node }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:343 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(13, state.welcomed)) return x.refuse(13) // the input is for an earlier incarnation
   if (x.asked(14, config.slow)) {
     x.arm(tells(node), 1000)
   } else {
-    x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
+    x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:351 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
-  x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
+  x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:353 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:354 */
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
   if (x.asked(15, state.welcomed)) {
@@ -1209,16 +1163,14 @@ function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:358 */
-function onReleased(x: RoomPortWork): void {
+function onReadyToExit(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:359 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
-  x.emit(Dark$({ kind: 'Dark' }))
+  x.emit(DaemonExited$({ kind: 'Dark' }))
 }
 
 const settingsOfRoomPort: Settings<RoomPortConfig> = {
@@ -1277,10 +1229,10 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:263) */
+/** A node's end of the ring, and its fence devices. */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
-  hears: JoinRing | RenewRing | Announce | Survey | Shoot | Kill | Released,
-  emits: Dark
+  hears: JoinRing | RenewRing | Announce | QueryTopology | CallFenceAgent | Kill | ReadyToExit,
+  emits: DaemonExited
     | Booted
     | Transitional
     | Announced
@@ -1288,15 +1240,15 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     | QuorumsIntersect
     | QuorumChanged
     | SyncDone
-    | Surveyed
-    | Shot
+    | TopologyResult
+    | FenceAgentResult
     | ContactLost,
   messages: Welcome | Ordered | Formed | Synced | Switched | KillDaemon | Here | Renew | Carry | Ready | Switch,
 }> = {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: '52dbe98501ea155496a9e9de6d4b9d58b3e2b58f09bb0a54ce641d8e24ec6a7a',
+  hash: $hashes['cluster/models/abstract-ring.RoomPort'],
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1305,10 +1257,18 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     { kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
   ],
   receives: [WelcomeShape, OrderedShape, FormedShape, SyncedShape, SwitchedShape, KillDaemonShape],
-  hears: [JoinRingShape, RenewRingShape, AnnounceShape, SurveyShape, ShootShape, KillShape, ReleasedShape],
+  hears: [
+    JoinRingShape,
+    RenewRingShape,
+    AnnounceShape,
+    QueryTopologyShape,
+    CallFenceAgentShape,
+    KillShape,
+    ReadyToExitShape,
+  ],
   sends: [HereShape, RenewShape, CarryShape, ReadyShape, SwitchShape],
   emits: [
-    DarkShape,
+    DaemonExitedShape,
     BootedShape,
     TransitionalShape,
     AnnouncedShape,
@@ -1316,8 +1276,8 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     QuorumsIntersectShape,
     QuorumChangedShape,
     SyncDoneShape,
-    SurveyedShape,
-    ShotShape,
+    TopologyResultShape,
+    FenceAgentResultShape,
     ContactLostShape,
   ],
   sites: sitesOfRoomPort,
@@ -1327,3 +1287,9 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   step: (context, state, input, watch) => takeStep(rulesOfRoomPort, context, state, input, watch),
   quick: quickStep(rulesOfRoomPort, copyOfRoomPort),
 }
+
+// The serialised names, for programs that import them.
+export type Said = OrderedMessage
+export const SaidShape = OrderedMessageShape
+export type Dark = DaemonExited
+export const DarkShape = DaemonExitedShape

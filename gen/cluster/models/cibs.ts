@@ -8,7 +8,7 @@ import type { Cluster } from '../../cluster/messages.ts'
 import type {
   Cib,
   Constraint,
-  Failures,
+  FailCountEntry,
   Location,
   NodeEntry,
   Operation,
@@ -19,7 +19,7 @@ import type {
 } from '../../policy/cib.ts'
 import { taskMonitor, taskPromote, taskStart } from '../../policy/ocf.ts'
 import { promotableRoles, promoted, unknown_ } from '../../policy/state.ts'
-import type { Block, Rule, Value } from '../../policy/values.ts'
+import type { NameValueSet, Rule, Value } from '../../policy/values.ts'
 
 /** Small CIBs for the controller's models. */
 
@@ -28,7 +28,7 @@ const { int, itemAt, replaceAt } = partialOps(file)
 
 const Known$ = maker<Rule>('kind', 'holds')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
-const Block$ = maker<Block>('rule', 'values')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 const NodeEntry$ = maker<NodeEntry>('name', 'permanent', 'transient', 'failures', 'promotions', 'health', 'peer')
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const ResourceEntry$ = maker<ResourceEntry>(
@@ -58,42 +58,36 @@ const Cib$ = maker<Cib>(
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
-const Needs$ = maker<Constraint>('kind', '_1')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
-const Ordered$ = maker<Constraint>('kind', '_1')
+const RscOrder$ = maker<Constraint>('kind', '_1')
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 
 export const whenever: Rule = Known$({ kind: 'Known', holds: true })
 
-/** spec/cluster/models/cibs.mu:10 */
 export function value(t: string, truth: boolean | null, ms: number | null): Value {
   return Value$({ text: t, truth, score: null, ms, number: null, thousandths: null })
 }
 
-/** spec/cluster/models/cibs.mu:12 */
-export function set(values: SortedMap<string, Value>): List<Block> {
-  return List.of<Block>(Block$({ rule: whenever, values }))
+export function set(values: SortedMap<string, Value>): List<NameValueSet> {
+  return List.of<NameValueSet>(NameValueSet$({ rule: whenever, values }))
 }
 
-/** spec/cluster/models/cibs.mu:14 */
 export function trialNode(name2: string): NodeEntry {
   return NodeEntry$({
     name: name2,
     permanent: set(mapOf<string, Value>([['#uname', value(name2, null, null)]])),
-    transient: List.of<Block>(),
-    failures: List.of<Failures>(),
+    transient: List.of<NameValueSet>(),
+    failures: List.of<FailCountEntry>(),
     promotions: List.of<Promotion>(),
     health: List.of<Value>(),
     peer: null,
   })
 }
 
-/**
- * A CIB with one resource, `web`, that may run on any node. `watched` lists the intervals of its monitors.
- * (spec/cluster/models/cibs.mu:26)
- */
+/** A CIB with one resource, `web`, that may run on any node. `watched` lists the intervals of its monitors. */
 export function trial(names: List<string>, fencing: boolean, watched: List<number>): Cib {
   return Cib$({
     now: 0,
@@ -103,8 +97,8 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
     settings: set(
       mapOf<string, Value>([['stonith-enabled', value('', fencing, null)], ['have-watchdog', value('', true, null)]]),
     ),
-    resourceDefaults: List.of<Block>(),
-    operationDefaults: List.of<Block>(),
+    resourceDefaults: List.of<NameValueSet>(),
+    operationDefaults: List.of<NameValueSet>(),
     nodes: new List<NodeEntry>(names.items.map(n => trialNode(n))),
     resources: List.of<ResourceEntry>(
       ResourceEntry$({
@@ -115,7 +109,7 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
         class: 'ocf',
         provider: 'muster',
         type: 'Trial',
-        meta: List.of<Block>(),
+        meta: List.of<NameValueSet>(),
         operations: new List<Operation>(
           watched.items.map(
             i => Operation$({
@@ -123,7 +117,7 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
               interval: i,
               role: unknown_,
               values: emptyMap<string, Value>(),
-              blocks: List.of<Block>(),
+              blocks: List.of<NameValueSet>(),
             })
           ),
         ),
@@ -134,7 +128,6 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
   })
 }
 
-/** spec/cluster/models/cibs.mu:53 */
 export function cluster(fencing: boolean, watched: List<number>): Cluster {
   return Cluster$({
     source: '',
@@ -143,7 +136,7 @@ export function cluster(fencing: boolean, watched: List<number>): Cluster {
   })
 }
 
-/** The fenced cluster with one, two or three nodes. (spec/cluster/models/cibs.mu:57) */
+/** The fenced cluster with one, two or three nodes. */
 export function sized(count: number): Cluster {
   return Cluster$({
     source: '',
@@ -152,7 +145,6 @@ export function sized(count: number): Cluster {
   })
 }
 
-/** spec/cluster/models/cibs.mu:64 */
 export function withOption(given2: Cluster, name2: string, on: boolean): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -161,15 +153,12 @@ export function withOption(given2: Cluster, name2: string, on: boolean): Cluster
   })
 }
 
-/**
- * A cluster without resources, in which only the configuration is left to explore.
- * (spec/cluster/models/cibs.mu:68)
- */
+/** A cluster without resources, in which only the configuration is left to explore. */
 export function bare(count: number): Cluster {
   return alter(sized(count), { cib: alter(sized(count).cib, { resources: List.of<ResourceEntry>() }) })
 }
 
-/** `web` as a promotable clone, which every node may promote. (spec/cluster/models/cibs.mu:71) */
+/** `web` as a promotable clone, which every node may promote. */
 export function promotable(given2: Cluster, notify: boolean): Cluster {
   const web = itemAt(given2.cib.resources, 0, '72:13')
   const meta = set(mapOf<string, Value>([['promotable', value('', true, null)], ['notify', value('', notify, null)]]))
@@ -188,23 +177,23 @@ export function promotable(given2: Cluster, notify: boolean): Cluster {
   })
 }
 
-/** `web` depends on the ticket `shop`. (spec/cluster/models/cibs.mu:83) */
+/** `web` depends on the ticket `shop`. */
 export function ticketed(given2: Cluster, loss: string): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
       constraints: List.of<Constraint>(
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: unknown_, loss }) }),
+        RscTicket$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: unknown_, loss }) }),
       ),
     }),
   })
 }
 
-/** `web` has a recurring monitor. (spec/cluster/models/cibs.mu:89) */
+/** `web` has a recurring monitor. */
 export function monitored(given2: Cluster): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: cluster(true, List.of<number>(1000)).cib.resources }) })
 }
 
-/** Sets a meta-attribute of `web`. (spec/cluster/models/cibs.mu:93) */
+/** Sets a meta-attribute of `web`. */
 export function withResourceOption(given2: Cluster, name2: string, setting: Value): Cluster {
   let given3: Cluster = given2
   for (const r2 of indices(given3.cib.resources).items.filter(
@@ -226,28 +215,20 @@ export function withResourceOption(given2: Cluster, name2: string, setting: Valu
   return given3
 }
 
-/** spec/cluster/models/cibs.mu:100 */
 export function unmanaged(given2: Cluster): Cluster {
   return withResourceOption(given2, 'is-managed', value('false', false, null))
 }
 
-/**
- * `web` has other parameters. The meta-attribute `definition` labels them (see `cluster/disruptions`).
- * (spec/cluster/models/cibs.mu:102)
- */
+/** `web` has other parameters. The meta-attribute `definition` labels them (see `cluster/disruptions`). */
 export function redefined(given2: Cluster, label: string): Cluster {
   return withResourceOption(given2, 'definition', value(label, null, null))
 }
 
-/**
- * Adds the resource `address`, which starts after the promotion of the clone.
- * (spec/cluster/models/cibs.mu:105)
- */
+/** Adds the resource `address`, which starts after the promotion of the clone. */
 export function withAddress(given2: Cluster): Cluster {
   return withAddressAfter(given2, taskPromote)
 }
 
-/** spec/cluster/models/cibs.mu:106 */
 export function withAddressAfter(given2: Cluster, task: string): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -269,12 +250,12 @@ export function withAddressAfter(given2: Cluster, task: string): Cluster {
     requireAll: true,
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: List.of<Constraint>(Ordered$({ kind: 'Ordered', _1: order })) }),
+    cib: alter(given3.cib, { constraints: List.of<Constraint>(RscOrder$({ kind: 'Ordered', _1: order })) }),
   })
   return given3
 }
 
-/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:122) */
+/** Adds an unrelated resource whose start never ends. */
 export function withStuck(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -283,7 +264,6 @@ export function withStuck(given2: Cluster): Cluster {
   })
 }
 
-/** spec/cluster/models/cibs.mu:127 */
 export function withDisabled(given2: Cluster, device: string): Cluster {
   const entry = alter(itemAt(given2.cib.resources, 0, '128:15'), {
     name: device,
@@ -293,7 +273,7 @@ export function withDisabled(given2: Cluster, device: string): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
 }
 
-/** Every resource requires unfencing. (spec/cluster/models/cibs.mu:137) */
+/** Every resource requires unfencing. */
 export function requiringUnfencing(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -304,7 +284,6 @@ export function requiringUnfencing(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/cibs.mu:141 */
 export function inMaintenance(given2: Cluster, host: number): Cluster {
   let changed: Cluster = given2
   changed = alter(changed, {
@@ -325,12 +304,10 @@ export function inMaintenance(given2: Cluster, host: number): Cluster {
   return changed
 }
 
-/** spec/cluster/models/cibs.mu:148 */
 export function frozen(given2: Cluster): Cluster {
   return withQuorumPolicy(given2, 'freeze')
 }
 
-/** spec/cluster/models/cibs.mu:149 */
 export function withQuorumPolicy(given2: Cluster, policy: string): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -342,7 +319,7 @@ export function withQuorumPolicy(given2: Cluster, policy: string): Cluster {
   })
 }
 
-/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:155) */
+/** Sets the promotable clone's target role to unpromoted. */
 export function unpromoted(given2: Cluster): Cluster {
   let cib: Cib = given2.cib
   cib = alter(cib, {
@@ -361,23 +338,20 @@ export function unpromoted(given2: Cluster): Cluster {
   return alter(given2, { cib })
 }
 
-/**
- * `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
- * (spec/cluster/models/cibs.mu:162)
- */
+/** `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`. */
 export function promotionTicketed(given2: Cluster, notify: boolean): Cluster {
   let cluster2: Cluster = promotable(given2, notify)
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       constraints: List.of<Constraint>(
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'fence' }) }),
+        RscTicket$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'fence' }) }),
       ),
     }),
   })
   return cluster2
 }
 
-/** Lowers `clone-max` of the promotable clone to 1. (spec/cluster/models/cibs.mu:169) */
+/** Lowers `clone-max` of the promotable clone to 1. */
 export function withOneInstance(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -398,12 +372,11 @@ export function withOneInstance(given2: Cluster): Cluster {
   return given3
 }
 
-/** The first resource prefers the node `b`. (spec/cluster/models/cibs.mu:175) */
+/** The first resource prefers the node `b`. */
 export function preferringB(given2: Cluster): Cluster {
   return preferring(given2, 0, 'b')
 }
 
-/** spec/cluster/models/cibs.mu:176 */
 export function preferring(given2: Cluster, resource: number, node: string): Cluster {
   let given3: Cluster = given2
   const rule = Attribute$({
@@ -423,12 +396,14 @@ export function preferring(given2: Cluster, resource: number, node: string): Clu
     discovery: 'always',
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: append(given3.cib.constraints, Places$({ kind: 'Places', _1: location })) }),
+    cib: alter(given3.cib, {
+      constraints: append(given3.cib.constraints, RscLocation$({ kind: 'Places', _1: location })),
+    }),
   })
   return given3
 }
 
-/** The promotable `web` has a monitor for each role. (spec/cluster/models/cibs.mu:191) */
+/** The promotable `web` has a monitor for each role. */
 export function monitoredByRole(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -444,7 +419,7 @@ export function monitoredByRole(given2: Cluster): Cluster {
                 interval: int(1000 * role, '193:44'),
                 role,
                 values: emptyMap<string, Value>(),
-                blocks: List.of<Block>(),
+                blocks: List.of<NameValueSet>(),
               })
             ),
           ),
@@ -456,7 +431,7 @@ export function monitoredByRole(given2: Cluster): Cluster {
   return given3
 }
 
-/** Adds an operation with this `on-fail` to the last resource. (spec/cluster/models/cibs.mu:199) */
+/** Adds an operation with this `on-fail` to the last resource. */
 export function withOnFail(cluster2: Cluster, task: string, interval: number, policy: string): Cluster {
   let cluster3: Cluster = cluster2
   const e = size(cluster3.cib.resources) - 1
@@ -469,7 +444,7 @@ export function withOnFail(cluster2: Cluster, task: string, interval: number, po
         alter(itemAt(cluster3.cib.resources, e, '202:3'), {
           operations: append(
             itemAt(cluster3.cib.resources, e, '203:5').operations,
-            Operation$({ name: task, interval, role: unknown_, values, blocks: List.of<Block>() }),
+            Operation$({ name: task, interval, role: unknown_, values, blocks: List.of<NameValueSet>() }),
           ),
         }),
         '202:3',

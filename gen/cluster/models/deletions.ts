@@ -18,27 +18,28 @@ import {
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
   type Inherited,
   InheritedShape,
   type ParametersCompared,
   ParametersComparedShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
   type TicketStopped,
   TicketStoppedShape,
 } from '../../cluster/messages.ts'
 import { sized, value, withOption } from '../../cluster/models/cibs.ts'
 import { probe } from '../../cluster/models/world.ts'
-import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
 import { exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
-import type { Block, Value } from '../../policy/values.ts'
+import type { NameValueSet, Value } from '../../policy/values.ts'
 
 /** One change deletes or renames the members of a running group (`cluster/deletions`). */
 
@@ -49,14 +50,13 @@ const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'block
 const takes$ = maker<Takes>('kind', 'job')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
 export const stopTimeout: number = 300000
 
 /**
  * A cluster without fencing, whose only resource is a group of these primitives. They have a long timeout for their stops.
- * (spec/cluster/models/deletions.mu:22)
  */
 export function grouped(count: number, names: List<string>): Cluster {
   const cluster = withOption(sized(count), 'stonith-enabled', false)
@@ -64,7 +64,7 @@ export function grouped(count: number, names: List<string>): Cluster {
   const member = alter(itemAt(cluster.cib.resources, 0, '25:16'), {
     parent: 0,
     operations: List.of<Operation>(
-      Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<Block>() }),
+      Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<NameValueSet>() }),
     ),
   })
   const group = alter(itemAt(cluster.cib.resources, 0, '29:15'), {
@@ -128,14 +128,13 @@ function copy(state: ServicesState): Open<ServicesState> {
 function react(name: string): Reaction<ServicesWork> {
   return match<string, Reaction<ServicesWork>>(name)
     .with('start', () => x => onStart(x))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('takes', () => (x, { body }) => onTakes(x, body as Takes))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('TicketStopped', () => x => onTicketStopped(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/deletions.mu:54 */
 function onStart(x: ServicesWork): void {
   const { state } = x
   if (x.asked(0, size(state.started) !== 0)) {
@@ -147,14 +146,12 @@ function onStart(x: ServicesWork): void {
   }
 }
 
-/** spec/cluster/models/deletions.mu:59 */
-function onRun(x: ServicesWork, { job }: Run): void {
+function onRunAgent(x: ServicesWork, { job }: RunAgent): void {
   const { state } = x
   state.wasHurried = x.wrote(1, state.wasHurried || job.task === taskStop && job.timeout !== stopTimeout)
   x.arm(takes(job), 1000)
 }
 
-/** spec/cluster/models/deletions.mu:63 */
 function onTakes(x: ServicesWork, { job }: Takes): void {
   const { config, state } = x
   if (x.asked(2, job.task === taskMonitor)) {
@@ -173,23 +170,19 @@ function onTakes(x: ServicesWork, { job }: Takes): void {
   report(x, job, fails ? exitError : exitOk)
 }
 
-/** spec/cluster/models/deletions.mu:79 */
 function onCompareParameters(x: ServicesWork, { job }: CompareParameters): void {
   x.emit(ParametersCompared$({ kind: 'ParametersCompared', job, change: 'Same' }))
 }
 
-/** spec/cluster/models/deletions.mu:80 */
 function onTicketStopped(x: ServicesWork): void {
   const { state } = x
   state.wasReleasedEarly = x.wrote(10, state.wasReleasedEarly || size(state.active) !== 0)
 }
 
-/** spec/cluster/models/deletions.mu:81 */
 function report(x: ServicesWork, job: Job, code: number): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+  x.emit(AgentExited$({ kind: 'Ended', job, ending: AgentResult$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
-/** spec/cluster/models/deletions.mu:52 */
 function serviceOf(job: Job): string {
   return job.name === 'mount' ? 'files' : job.name
 }
@@ -233,25 +226,24 @@ const rules: Rules<ServicesConfig, ServicesState> = {
 
 /**
  * The agents of a web server and its file system, which has the name `files` or `mount`. Any other name is an address.
- * (spec/cluster/models/deletions.mu:35)
  */
 export const Services: Machine<ServicesConfig, ServicesState, {
-  hears: Run | CompareParameters | TicketStopped,
-  emits: Ended | Inherited | ParametersCompared,
+  hears: RunAgent | CompareParameters | TicketStopped,
+  emits: AgentExited | Inherited | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Services',
   module: 'cluster/models/deletions',
-  hash: '3b0eca84227445e1476cbd4c7dcc3feca1ee3536c70582eacc7112a9dfd9db77',
+  hash: $hashes['cluster/models/deletions.Services'],
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
-  hears: [RunShape, CompareParametersShape, TicketStoppedShape],
+  hears: [RunAgentShape, CompareParametersShape, TicketStoppedShape],
   sends: [],
-  emits: [EndedShape, InheritedShape, ParametersComparedShape],
+  emits: [AgentExitedShape, InheritedShape, ParametersComparedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

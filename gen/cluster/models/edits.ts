@@ -18,17 +18,17 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import type { Content, Edit, Remark } from '../../cluster/edits.ts'
+import type { Content, Edit, EditDescription } from '../../cluster/edits.ts'
 import {
-  type Answer,
-  AnswerShape,
-  type Ask,
-  AskShape,
+  type ClusterRequest,
   type FirstCib,
   FirstCibShape,
-  type Order,
+  type RequestAnswered,
+  RequestAnsweredShape,
   type Serving,
   ServingShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
@@ -36,6 +36,7 @@ import { bare } from '../../cluster/models/cibs.ts'
 import { type SaveCib, SaveCibShape, type Stale, StaleShape } from '../../cluster/replication.ts'
 import { type NoSpace, NoSpaceShape } from '../../cluster/replication/storage.ts'
 import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
+import { $hashes } from '../../hashes.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
@@ -45,10 +46,8 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/edits.mu'
 const { itemAt } = partialOps(file)
 
-/** spec/cluster/models/edits.mu:13 */
 export type Write = Rec & { readonly kind: 'Write' }
 
-/** spec/cluster/models/edits.mu:15 */
 export type Verdict = 'Open' | 'Written' | 'Outdated' | 'Unconfirmed' | 'Refused'
 
 export const WriteShape: RecordShape = { kind: 'record', name: 'Write', tag: true, fields: [] }
@@ -68,10 +67,10 @@ export const VerdictShape: EnumShape = {
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Rewritten$ = maker<Content>('kind', 'source')
-const Remark$ = maker<Remark>('at', 'summary', 'undo', 'bytes')
+const EditDescription$ = maker<EditDescription>('at', 'summary', 'undo', 'bytes')
 const Edit$ = maker<Edit>('token', 'base', 'content', 'changed', 'resolves', 'remark', 'bytes')
-const Revise$ = maker<Order>('kind', 'edit')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const Revise$ = maker<ClusterRequest>('kind', 'edit')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 
 export interface WriterConfig {
   readonly count: number
@@ -127,44 +126,39 @@ function react(name: string): Reaction<WriterWork> {
     .with('Write', () => x => onWrite(x))
     .with('Stale', () => x => onStale(x))
     .with('NoSpace', () => (x, { body }) => onNoSpace(x, body as NoSpace))
-    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('Answer', () => (x, { body }) => onRequestAnswered(x, body as RequestAnswered))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/edits.mu:32 */
 function onStart(x: WriterWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: bare(config.count) }))
 }
 
-/** spec/cluster/models/edits.mu:33 */
 function onQuorumChanged(x: WriterWork, { quorate }: QuorumChanged): void {
   const { state } = x
   state.hasQuorum = x.wrote(0, quorate)
 }
 
-/** spec/cluster/models/edits.mu:34 */
 function onSynchronized(x: WriterWork): void {
   const { state } = x
   x.emit(Serving$({ kind: 'Serving', quorate: state.hasQuorum }))
 }
 
-/** spec/cluster/models/edits.mu:35 */
 function onSaveCib(x: WriterWork, { stored }: SaveCib): void {
   const { state } = x
   state.read = x.wrote(1, take(stored.current.lineage, 1))
   state.authors = x.wrote(2, new List<NodeId>(stored.current.edits.history.items.map(e => e.origin)))
 }
 
-/** spec/cluster/models/edits.mu:39 */
 function onWrite(x: WriterWork): void {
   const { config, self, state } = x
   // it has written, or has nothing to edit
   if (!x.asked(3, state.baseEpoch === null && size(state.read) !== 0)) return x.refuse(3)
   state.baseEpoch = x.wrote(4, itemAt(state.read, 0, '41:23').epoch)
   const content = Rewritten$({ kind: 'Rewritten', source: self === 1 ? 'first' : 'second' })
-  const remark = Remark$({ at: 0, summary: '', undo: '', bytes: 0 })
-  x.emit(Ask$({
+  const remark = EditDescription$({ at: 0, summary: '', undo: '', bytes: 0 })
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 1,
     order: Revise$({
@@ -182,13 +176,11 @@ function onWrite(x: WriterWork): void {
   }))
 }
 
-/** spec/cluster/models/edits.mu:59 */
 function onStale(x: WriterWork): void {
   const { state } = x
   state.verdict = x.wrote(5, 'Outdated')
 }
 
-/** spec/cluster/models/edits.mu:60 */
 function onNoSpace(x: WriterWork, { refused }: NoSpace): void {
   const { state } = x
   if (x.asked(6, refused)) {
@@ -196,8 +188,7 @@ function onNoSpace(x: WriterWork, { refused }: NoSpace): void {
   }
 }
 
-/** spec/cluster/models/edits.mu:63 */
-function onAnswer(x: WriterWork, { done: done2 }: Answer): void {
+function onRequestAnswered(x: WriterWork, { done: done2 }: RequestAnswered): void {
   const { state } = x
   if (x.asked(8, state.verdict === 'Open')) {
     state.verdict = x.wrote(9, done2 ? 'Written' : 'Unconfirmed')
@@ -241,27 +232,32 @@ const rules: Rules<WriterConfig, WriterState> = {
   draft: (before, write) => produce<WriterState, Open<WriterState>>(before, write),
 }
 
-/**
- * Submits one edit of the revision that its node has stored. It also stands in for the controller.
- * (spec/cluster/models/edits.mu:18)
- */
+/** Submits one edit of the revision that its node has stored. It also stands in for the controller. */
 export const Writer: Machine<WriterConfig, WriterState, {
-  hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | NoSpace | Answer,
-  emits: FirstCib | Serving | Ask,
+  hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | NoSpace | RequestAnswered,
+  emits: FirstCib | Serving | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'e781d924c88150da56c9207b0a255bb7d51c9c9f7c5d8aa8374f9d14941993ee',
+  hash: $hashes['cluster/models/edits.Writer'],
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [QuorumChangedShape, SynchronizedShape, SaveCibShape, WriteShape, StaleShape, NoSpaceShape, AnswerShape],
+  hears: [
+    QuorumChangedShape,
+    SynchronizedShape,
+    SaveCibShape,
+    WriteShape,
+    StaleShape,
+    NoSpaceShape,
+    RequestAnsweredShape,
+  ],
   sends: [],
-  emits: [FirstCibShape, ServingShape, AskShape],
+  emits: [FirstCibShape, ServingShape, SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -37,28 +37,29 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Released, ReleasedShape } from '../../cluster/controller.ts'
+import { type ReadyToExit, ReadyToExitShape } from '../../cluster/controller.ts'
 import { providedBy } from '../../cluster/fence-devices.ts'
-import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
+import { type CallFenceAgent, CallFenceAgentShape, type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
 import { type ConfirmationDecided, ConfirmationDecidedShape } from '../../cluster/gate/confirmation.ts'
 import { lastAction } from '../../cluster/history-entries.ts'
 import {
   type Announced,
   AnnouncedShape,
+  type ApplyRequest,
+  ApplyRequestShape,
   type Finished,
   FinishedShape,
   type FirstCib,
   FirstCibShape,
-  type Obey,
-  ObeyShape,
   type Planned,
   PlannedShape,
   type Replica,
   ReplicaShape,
 } from '../../cluster/messages.ts'
-import { type Own, OwnShape } from '../../cluster/outcomes.ts'
+import { type NodeHistory, NodeHistoryShape } from '../../cluster/outcomes.ts'
 import { type Role, RoleShape, activated, deactivated, placesOf, withinLimit } from '../../cluster/properties.ts'
 import { type RemoteStarted, RemoteStartedShape } from '../../cluster/remote-executor.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Cib } from '../../policy/cib.ts'
 import {
   exitNotRunning,
@@ -72,7 +73,7 @@ import {
   taskStart,
   taskStop,
 } from '../../policy/ocf.ts'
-import { type Work_, stopped, topOf } from '../../policy/state.ts'
+import { type SchedulerState, stopped, topOf } from '../../policy/state.ts'
 import { promotedMax } from '../../policy/unpack/resources.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
@@ -85,21 +86,19 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 const file = 'spec/cluster/models/evidence.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/evidence.mu:42 */
 export type ResumedController = Rec & {
   readonly kind: 'ResumedController'
-  readonly own: Own
+  readonly own: NodeHistory
   readonly replica: Replica
 }
 
-/** spec/cluster/models/evidence.mu:43 */
 export type ResumedRemoteExecutor = Rec & { readonly kind: 'ResumedRemoteExecutor' }
 
 export const ResumedControllerShape: RecordShape = {
   kind: 'record',
   name: 'ResumedController',
   tag: true,
-  fields: [{ name: 'own', shape: OwnShape }, { name: 'replica', shape: ReplicaShape }],
+  fields: [{ name: 'own', shape: NodeHistoryShape }, { name: 'replica', shape: ReplicaShape }],
 }
 
 export const ResumedRemoteExecutorShape: RecordShape = {
@@ -113,9 +112,8 @@ const Role$ = maker<Role>('resource', 'promoted')
 
 /**
  * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
- * (spec/cluster/models/evidence.mu:21)
  */
-export function limitsIn(work: Work_): SortedMap<Role, number> {
+export function limitsIn(work: SchedulerState): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
     const resource = itemAt(work.resources, r, '24:20')
@@ -136,7 +134,6 @@ export function limitsIn(work: Work_): SortedMap<Role, number> {
 
 /**
  * Whether fencing may leave a node running without its storage. Its resources then stay active, and do not count.
- * (spec/cluster/models/evidence.mu:39)
  */
 export function mayIsolate(cib: Cib): boolean {
   return cib.resources.items.some(r => r.class === 'stonith' && providedBy(cib, r) === 'unfencing')
@@ -221,7 +218,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .with('start', () => () => {})
     .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
     .with('Finished', () => (x, { body, at }) => onFinished(x, body as Finished, at))
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
     .with('Announced', () => onlyFor(
       'word',
@@ -229,7 +226,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
       'the message ends no activity',
       (x, { body, at }) => onAnnounced(x, body as Announced, at),
     ))
-    .with('Obey', () => (x, { body, at }) => onObey(x, body as Obey, at))
+    .with('Obey', () => (x, { body, at }) => onApplyRequest(x, body as ApplyRequest, at))
     .with('ConfirmationDecided', () => (x, { body, at }) => onConfirmationDecided(x, body as ConfirmationDecided, at))
     .with('Regular', () => (x, { at }) => onRegular(x, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
@@ -241,7 +238,6 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:93 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.limits = x.wrote(10, put(state.limits, node, limitsIn(transition.work)))
@@ -254,7 +250,6 @@ function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeI
   state.crashed = x.wrote(15, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/evidence.mu:101 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
@@ -295,16 +290,14 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
 
 /**
  * An agent's metadata may make a device a fabric device, whatever the CIB says. Such a device is never told to reboot.
- * (spec/cluster/models/evidence.mu:125)
  */
-function onShoot(x: RecordedActivityWork, { action }: Shoot, node: NodeId): void {
+function onCallFenceAgent(x: RecordedActivityWork, { action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(29, among<string>(action, 'off', 'on'))) {
     state.isolates = x.wrote(30, true)
   }
 }
 
-/** spec/cluster/models/evidence.mu:128 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
@@ -315,7 +308,6 @@ function onFencingOver(
   }
 }
 
-/** spec/cluster/models/evidence.mu:131 */
 function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announced, node: NodeId): void {
   const { state } = x
   matched: {
@@ -353,8 +345,7 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   }
 }
 
-/** spec/cluster/models/evidence.mu:149 */
-function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
+function onApplyRequest(x: RecordedActivityWork, { order }: ApplyRequest, node: NodeId): void {
   const { state } = x
   if (!x.asked(36, order.kind === 'ConfirmFenced')) return x.refuse(36) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
@@ -368,7 +359,6 @@ function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:158 */
 function onConfirmationDecided(
   x: RecordedActivityWork,
   { confirmation, instances }: ConfirmationDecided,
@@ -380,7 +370,6 @@ function onConfirmationDecided(
   state.active = x.wrote(38, deactivated(state.active, ended, confirmation.node))
 }
 
-/** spec/cluster/models/evidence.mu:163 */
 function onRegular(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   for (const role of pairs(state.declaredOff).filter(
@@ -396,7 +385,6 @@ function onRegular(x: RecordedActivityWork, node: NodeId): void {
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:174)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -408,7 +396,6 @@ function onCrash(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:178 */
 function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
@@ -416,7 +403,6 @@ function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   state.limits = x.wrote(44, dropKeys(state.limits, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:183 */
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
@@ -425,7 +411,6 @@ function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:187 */
 function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   if (x.asked(46, has(state.unrecorded, node))) {
@@ -433,12 +418,10 @@ function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:190 */
 function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
   recordedAgain(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:191 */
 function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
   const { state } = x
   recordedAgain(x, node)
@@ -473,7 +456,6 @@ function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedC
   }
 }
 
-/** spec/cluster/models/evidence.mu:68 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.presumedEnded = x.wrote(0, deactivated(state.presumedEnded, keysOf(state.presumedEnded), node))
@@ -481,14 +463,12 @@ function clear(x: RecordedActivityWork, node: NodeId): void {
   state.begun = x.wrote(2, deactivated(state.begun, keysOf(state.begun), node))
 }
 
-/** spec/cluster/models/evidence.mu:75 */
 function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
   for (const node of nodes.items) {
     clear(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:78 */
 function presumeEnded(x: RecordedActivityWork): void {
   const { state } = x
   const before2 = mapOf<Role, SortedSet<NodeId>>(
@@ -507,17 +487,13 @@ function presumeEnded(x: RecordedActivityWork): void {
   )
 }
 
-/**
- * The node may know of stops and fencings that no recorded member has delivered.
- * (spec/cluster/models/evidence.mu:88)
- */
+/** The node may know of stops and fencings that no recorded member has delivered. */
 function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   presumeEnded(x)
   state.unrecorded = x.wrote(4, without(state.unrecorded, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:141 */
 function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId): void {
   const { state } = x
   clear(x, target)
@@ -526,7 +502,6 @@ function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:145 */
 function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   const { state } = x
   state.presumedEnded = x.wrote(
@@ -536,13 +511,11 @@ function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   state.active = x.wrote(8, deactivated(state.active, only(keysOf(state.active), r2 => r2.resource === resource), node))
 }
 
-/** spec/cluster/models/evidence.mu:170 */
 function believeOff(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.declaredOff = x.wrote(9, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
 }
 
-/** spec/cluster/models/evidence.mu:73 */
 function counted({ state }: RecordedActivityReading, role: Role): SortedMap<Role, SortedSet<NodeId>> {
   return state.isolates
     ? mapOf<Role, SortedSet<NodeId>>([[role, intersect(placesOf(state.active, role), placesOf(state.begun, role))]])
@@ -654,13 +627,12 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 
 /**
  * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
- * (spec/cluster/models/evidence.mu:46)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: '936c819a9c201e218eaee72cc44e8aa4eed483b07386706c5b596901c95ba74f',
+  hash: $hashes['cluster/models/evidence.RecordedActivity'],
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -669,10 +641,10 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
   hears: [
     PlannedShape,
     FinishedShape,
-    ShootShape,
+    CallFenceAgentShape,
     FencingOverShape,
     AnnouncedShape,
-    ObeyShape,
+    ApplyRequestShape,
     ConfirmationDecidedShape,
     RegularShape,
     UnrecordedShape,
@@ -735,25 +707,27 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
   return match<string, Reaction<RecordedFencingWork>>(name)
     .with('start', () => () => {})
     .with('Planned', () => (x, { body, at }) => onPlannedOfRecordedFencing(x, body as Planned, at))
-    .with('Shoot', () => (x, { body, at }) => onShootOfRecordedFencing(x, body as Shoot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgentOfRecordedFencing(x, body as CallFenceAgent, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOverOfRecordedFencing(x, body as FencingOver, at))
     .with('FirstCib', () => (x, { at }) => onFirstCibOfRecordedFencing(x, at))
     .with('RemoteStarted', () => (x, { at }) => onRemoteStartedOfRecordedFencing(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecordedOfRecordedFencing(x, at))
     .with('Regular', () => (x, { body, at }) => onRegularOfRecordedFencing(x, body as Regular, at))
     .with('Finished', () => (x, { body, at }) => onFinishedOfRecordedFencing(x, body as Finished, at))
-    .with('Released', () => (x, { at }) => onReleased(x, at))
+    .with('Released', () => (x, { at }) => onReadyToExit(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:220 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(3, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:223 */
-function onShootOfRecordedFencing(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
+function onCallFenceAgentOfRecordedFencing(
+  x: RecordedFencingWork,
+  { node: target, action }: CallFenceAgent,
+  node: NodeId,
+): void {
   const { state } = x
   if (x.asked(4, action === 'off')) {
     state.switchedOff = x.wrote(5, union(state.switchedOff, setOf<NodeId>([target])))
@@ -763,7 +737,6 @@ function onShootOfRecordedFencing(x: RecordedFencingWork, { node: target, action
   }
 }
 
-/** spec/cluster/models/evidence.mu:229 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -777,27 +750,21 @@ function onFencingOverOfRecordedFencing(
   state.switchedOff = x.wrote(11, without(state.switchedOff, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:234 */
 function onFirstCibOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:235 */
 function onRemoteStartedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/**
- * It may have restarted. Only the next plan shows how the cluster fences.
- * (spec/cluster/models/evidence.mu:237)
- */
+/** It may have restarted. Only the next plan shows how the cluster fences. */
 function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   started(x, node)
   state.isolates = x.wrote(12, true)
 }
 
-/** spec/cluster/models/evidence.mu:246 */
 function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -807,7 +774,6 @@ function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular
   )
 }
 
-/** spec/cluster/models/evidence.mu:249 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -817,13 +783,11 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/cluster/models/evidence.mu:252 */
-function onReleased(x: RecordedFencingWork, node: NodeId): void {
+function onReadyToExit(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(15, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:241 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -870,13 +834,12 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:211)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: '4d9ef6e91dc283b944082e43efd243a606a281603fad660f1d6efd91441b0fb1',
+  hash: $hashes['cluster/models/evidence.RecordedFencing'],
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,
@@ -884,14 +847,14 @@ export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingStat
   receives: [],
   hears: [
     PlannedShape,
-    ShootShape,
+    CallFenceAgentShape,
     FencingOverShape,
     FirstCibShape,
     RemoteStartedShape,
     UnrecordedShape,
     RegularShape,
     FinishedShape,
-    ReleasedShape,
+    ReadyToExitShape,
   ],
   sends: [],
   emits: [],

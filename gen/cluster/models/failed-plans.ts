@@ -19,16 +19,17 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
-  type Ask,
-  AskShape,
   type Cluster,
+  type ClusterRequest,
   ClusterShape,
-  type Order,
   type Reconfigured,
   ReconfiguredShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Constraint, Location, Ticket } from '../../policy/cib.ts'
 import { promoted, unknown_ } from '../../policy/state.ts'
 import type { Rule } from '../../policy/values.ts'
@@ -38,13 +39,10 @@ import type { Rule } from '../../policy/values.ts'
 const file = 'spec/cluster/models/failed-plans.mu'
 const { int, itemAt } = partialOps(file)
 
-/** An operator makes the CIB `unplannable`, or undoes that. (spec/cluster/models/failed-plans.mu:36) */
+/** An operator makes the CIB `unplannable`, or undoes that. */
 export type ToggleCib = Rec & { readonly kind: 'ToggleCib' }
 
-/**
- * This member's copy alone becomes `unplannable`, until the next change of the CIB.
- * (spec/cluster/models/failed-plans.mu:38)
- */
+/** This member's copy alone becomes `unplannable`, until the next change of the CIB. */
 export type SpoilCopy = Rec & { readonly kind: 'SpoilCopy' }
 
 export const ToggleCibShape: RecordShape = { kind: 'record', name: 'ToggleCib', tag: true, fields: [] }
@@ -53,17 +51,14 @@ export const SpoilCopyShape: RecordShape = { kind: 'record', name: 'SpoilCopy', 
 
 const Known$ = maker<Rule>('kind', 'holds')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
-const Needs$ = maker<Constraint>('kind', '_1')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 
-/**
- * A location for a resource that does not exist is a runtime error in the scheduler.
- * (spec/cluster/models/failed-plans.mu:22)
- */
+/** A location for a resource that does not exist is a runtime error in the scheduler. */
 export function unplannable(given2: Cluster): Cluster {
   let given3: Cluster = given2
   const location = Location$({
@@ -76,19 +71,20 @@ export function unplannable(given2: Cluster): Cluster {
     discovery: 'always',
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: append(given3.cib.constraints, Places$({ kind: 'Places', _1: location })) }),
+    cib: alter(given3.cib, {
+      constraints: append(given3.cib.constraints, RscLocation$({ kind: 'Places', _1: location })),
+    }),
   })
   return given3
 }
 
-/** spec/cluster/models/failed-plans.mu:186 */
 export function demotingAtLoss(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
     cib: alter(given3.cib, {
       constraints: append(
         given3.cib.constraints,
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'demote' }) }),
+        RscTicket$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'demote' }) }),
       ),
     }),
   })
@@ -138,7 +134,6 @@ function react(name: string): Reaction<SpoilerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/failed-plans.mu:46 */
 function onSynchronized(x: SpoilerWork, { cluster }: Synchronized): void {
   const { state } = x
   if (x.asked(0, size(state.original) === 0)) {
@@ -149,7 +144,6 @@ function onSynchronized(x: SpoilerWork, { cluster }: Synchronized): void {
   }
 }
 
-/** spec/cluster/models/failed-plans.mu:50 */
 function onToggleCib(x: SpoilerWork): void {
   const { state } = x
   if (!x.asked(3, size(state.original) !== 0)) return x.refuse(3) // the daemon has no CIB yet
@@ -158,14 +152,13 @@ function onToggleCib(x: SpoilerWork): void {
     ? unplannable(itemAt(state.original, 0, '53:66'))
     : itemAt(state.original, 0, '53:84')
   state.isSpoilt = x.wrote(5, false)
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: int(-10 - state.toggles, '55:28'),
     order: Configure$({ kind: 'Configure', cluster: next, changed: emptySet<string>() }),
   }))
 }
 
-/** spec/cluster/models/failed-plans.mu:57 */
 function onSpoilCopy(x: SpoilerWork): void {
   const { state } = x
   if (!x.asked(6, state.toggles === 0)) return x.refuse(6) // the operator has acted already
@@ -205,16 +198,15 @@ const rules: Rules<SpoilerConfig, SpoilerState> = {
   draft: (before, write) => produce<SpoilerState, Open<SpoilerState>>(before, write),
 }
 
-/** spec/cluster/models/failed-plans.mu:40 */
 export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   hears: Synchronized | ToggleCib | SpoilCopy,
-  emits: Reconfigured | Ask,
+  emits: Reconfigured | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: '180a945ab38960182800412dca7288a03f8267ee285f566f01239351f256dd3a',
+  hash: $hashes['cluster/models/failed-plans.Spoiler'],
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -222,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   receives: [],
   hears: [SynchronizedShape, ToggleCibShape, SpoilCopyShape],
   sends: [],
-  emits: [ReconfiguredShape, AskShape],
+  emits: [ReconfiguredShape, SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

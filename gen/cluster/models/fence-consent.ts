@@ -39,36 +39,42 @@ import {
   SwitchOnTimedOutShape,
 } from '../../cluster/fence-scheduler.ts'
 import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
   type FencingOver,
   FencingOverShape,
+  type QueryTopology,
+  QueryTopologyShape,
   type Request,
-  type Shoot,
-  ShootShape,
-  type Shot,
-  ShotShape,
-  type Survey,
-  SurveyShape,
-  type Surveyed,
-  SurveyedShape,
+  type TopologyResult,
+  TopologyResultShape,
 } from '../../cluster/fencer.ts'
 import {
   type Announce,
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  CibWordShape,
+  type ClusterRequest,
+  type ControllerMessage,
+  ControllerMessageShape,
   type FencingOrdered,
   FencingOrderedShape,
-  type Order,
   type ProtocolAgreed,
   ProtocolAgreedShape,
   type Serving,
   ServingShape,
 } from '../../cluster/messages.ts'
 import { working } from '../../cluster/models/abstract-ring.ts'
-import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import {
+  type DeliverMessage,
+  DeliverMessageShape,
+  type MulticastMessage,
+  MulticastMessageShape,
+} from '../../cluster/models/watchdog.ts'
 import { protocolVersion } from '../../cluster/versions.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /** The fencers of three members switch the two devices of node 4 off and on, while the ring splits and merges. */
@@ -78,17 +84,12 @@ const { int, itemAt } = partialOps(file)
 
 /**
  * Environment inputs. `Demand`: the members of this node's ring receive a request. `Bar`: this node may not use these devices.
- * (spec/cluster/models/fence-consent.mu:13)
  */
 export type Demand = Rec & { readonly kind: 'Demand'; readonly action: string }
 
-/** spec/cluster/models/fence-consent.mu:14 */
 export type Bar = Rec & { readonly kind: 'Bar'; readonly left: boolean; readonly right: boolean }
 
-/**
- * A device has acted. The daemon that made an `orphaned` call has been killed since.
- * (spec/cluster/models/fence-consent.mu:16)
- */
+/** A device has acted. The daemon that made an `orphaned` call has been killed since. */
 export type Acted = Rec & {
   readonly kind: 'Acted'
   readonly device: string
@@ -98,14 +99,10 @@ export type Acted = Rec & {
 
 /**
  * This node's multicasts queue up from now on. They leave one by one at any later time, on whichever ring the node is then.
- * (spec/cluster/models/fence-consent.mu:18)
  */
 export type HoldMulticasts = Rec & { readonly kind: 'HoldMulticasts' }
 
-/**
- * The controller takes the target for fenced. It ignores a result that precedes its sender's report.
- * (spec/cluster/models/fence-consent.mu:20)
- */
+/** The controller takes the target for fenced. It ignores a result that precedes its sender's report. */
 export type FencingAccepted = Rec & { readonly kind: 'FencingAccepted' }
 
 export const DemandShape: RecordShape = {
@@ -140,11 +137,11 @@ export const FencingAcceptedShape: RecordShape = { kind: 'record', name: 'Fencin
 const sends$ = maker<Named>('kind')
 const acts$ = maker<Acts>('kind', 'device', 'action')
 const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
-const HasQuorum$ = maker<CibWord>('kind', 'now')
+const HasQuorum$ = maker<ControllerMessage>('kind', 'now')
 const Announce$ = maker<Announce>('kind', 'word')
-const Fence$ = maker<Order>('kind', 'node', 'action')
-const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
-const CastWord$ = maker<CastWord>('kind', 'payload')
+const Fence$ = maker<ClusterRequest>('kind', 'node', 'action')
+const RequestSubmitted$ = maker<ControllerMessage>('kind', 'id', 'order', 'base')
+const MulticastMessage$ = maker<MulticastMessage>('kind', 'payload')
 const FencingAccepted$ = maker<FencingAccepted>('kind')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Request$ = maker<Request>(
@@ -163,9 +160,9 @@ const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
-const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
+const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
 const Acted$ = maker<Acted>('kind', 'device', 'action', 'orphaned')
-const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
+const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
 
 export interface FencerHostConfig {
   readonly fabric: boolean
@@ -180,7 +177,7 @@ export interface FencerHostState {
   readonly unusable: SortedSet<string>
   readonly demanded: boolean
   readonly holding: boolean
-  readonly held: List<CibWord>
+  readonly held: List<ControllerMessage>
   /** The number of held messages that are from earlier rings. */
   readonly outdated: number
   readonly armed: SortedSet<Named>
@@ -203,7 +200,7 @@ function freshOfFencerHost(): FencerHostState {
     unusable: emptySet<string>(),
     demanded: false,
     holding: false,
-    held: List.of<CibWord>(),
+    held: List.of<ControllerMessage>(),
     outdated: 0,
     armed: emptySet(),
   }
@@ -233,14 +230,13 @@ function reactOfFencerHost(name: string): Reaction<FencerHostWork> {
     .with('HoldMulticasts', () => x => onHoldMulticasts(x))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('sends', () => x => onSends(x))
-    .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
-    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
-    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('GotWord', () => (x, { body }) => onDeliverMessage(x, body as DeliverMessage))
+    .with('Survey', () => (x, { body }) => onQueryTopology(x, body as QueryTopology))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
     .with('acts', () => (x, { body }) => onActs(x, body as Acts))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:43 */
 function onBar(x: FencerHostWork, { left, right }: Bar): void {
   const { state } = x
   if (!x.asked(0, !state.demanded)) return x.refuse(0) // the bans are fixed
@@ -254,7 +250,6 @@ function onBar(x: FencerHostWork, { left, right }: Bar): void {
   )
 }
 
-/** spec/cluster/models/fence-consent.mu:47 */
 function onRegular(x: FencerHostWork, { members }: Regular): void {
   const { state } = x
   state.view = x.wrote(2, members)
@@ -264,44 +259,43 @@ function onRegular(x: FencerHostWork, { members }: Regular): void {
   x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: size(state.view) > 1 }) }))
 }
 
-/** spec/cluster/models/fence-consent.mu:54 */
 function onDemand(x: FencerHostWork, { action }: Demand): void {
   const { config, state } = x
   // a request needs quorum, and the reports of all members
   if (!x.asked(5, size(state.view) > 1 && size(state.unreported) === 0)) return x.refuse(5)
   x.emit(Announce$({
     kind: 'Announce',
-    word: Asked$({ kind: 'Asked', id: 0, order: Fence$({ kind: 'Fence', node: config.target, action }), base: 0 }),
+    word: RequestSubmitted$({
+      kind: 'Asked',
+      id: 0,
+      order: Fence$({ kind: 'Fence', node: config.target, action }),
+      base: 0,
+    }),
   }))
 }
 
-/** spec/cluster/models/fence-consent.mu:58 */
 function onHoldMulticasts(x: FencerHostWork): void {
   const { state } = x
   state.holding = x.wrote(6, true)
 }
 
-/** spec/cluster/models/fence-consent.mu:59 */
 function onAnnounce(x: FencerHostWork, { word: msg }: Announce): void {
   const { state } = x
   if (x.asked(7, state.holding)) {
     state.held = x.wrote(8, append(state.held, msg))
     x.arm(sends, 1000)
   } else {
-    x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
+    x.emit(MulticastMessage$({ kind: 'CastWord', payload: msg }))
   }
 }
 
-/**
- * The controller recognises the reports and requests of an earlier ring, so they are dropped here.
- * (spec/cluster/models/fence-consent.mu:68)
- */
+/** The controller recognises the reports and requests of an earlier ring, so they are dropped here. */
 function onSends(x: FencerHostWork): void {
   const { state } = x
   const isStale = state.outdated > 0 &&
     (itemAt(state.held, 0, '69:37').kind === 'HasQuorum' || itemAt(state.held, 0, '69:64').kind === 'Asked')
   if (x.asked(9, !isStale)) {
-    x.emit(CastWord$({ kind: 'CastWord', payload: itemAt(state.held, 0, '70:53') }))
+    x.emit(MulticastMessage$({ kind: 'CastWord', payload: itemAt(state.held, 0, '70:53') }))
   }
   state.held = x.wrote(10, drop(state.held, 1))
   state.outdated = x.wrote(11, Math.max(0, int(state.outdated - 1, '72:24')))
@@ -310,8 +304,7 @@ function onSends(x: FencerHostWork): void {
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:75 */
-function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
+function onDeliverMessage(x: FencerHostWork, { payload, from: from2 }: DeliverMessage): void {
   const { state } = x
   matched: {
     if (payload.kind === 'Fenced') {
@@ -355,12 +348,11 @@ function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:91 */
-function onSurvey(x: FencerHostWork, { node }: Survey): void {
+function onQueryTopology(x: FencerHostWork, { node }: QueryTopology): void {
   const { config } = x
   const right = alter(working, { name: 'right', automatic: config.fabric })
   const level = Level$({ index: 1, selector: 'd', byName: true, devices: List.of<string>('left', 'right') })
-  x.emit(Surveyed$({
+  x.emit(TopologyResult$({
     kind: 'Surveyed',
     node,
     topology: Topology$({
@@ -370,16 +362,14 @@ function onSurvey(x: FencerHostWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fence-consent.mu:102 */
-function onShoot(x: FencerHostWork, { device, action }: Shoot): void {
+function onCallFenceAgent(x: FencerHostWork, { device, action }: CallFenceAgent): void {
   x.arm(acts(device, action), 1000)
 }
 
-/** spec/cluster/models/fence-consent.mu:103 */
 function onActs(x: FencerHostWork, { device, action }: Acts): void {
   const { config } = x
   x.emit(Acted$({ kind: 'Acted', device, action, orphaned: false }))
-  x.emit(Shot$({ kind: 'Shot', device, node: config.target, done: true, inconclusive: false }))
+  x.emit(FenceAgentResult$({ kind: 'Shot', device, node: config.target, done: true, inconclusive: false }))
 }
 
 const settingsOfFencerHost: Settings<FencerHostConfig> = {
@@ -423,7 +413,7 @@ const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
     { name: 'unusable', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'demanded', shape: { kind: 'bool' }, durable: false },
     { name: 'holding', shape: { kind: 'bool' }, durable: false },
-    { name: 'held', shape: { kind: 'list', of: CibWordShape }, durable: false },
+    { name: 'held', shape: { kind: 'list', of: ControllerMessageShape }, durable: false },
     { name: 'outdated', shape: { kind: 'int' }, durable: false },
   ],
   fresh: freshOfFencerHost,
@@ -431,25 +421,25 @@ const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
   draft: (before, write) => produce<FencerHostState, Open<FencerHostState>>(before, write),
 }
 
-/** Stands in for the controller and the agents. (spec/cluster/models/fence-consent.mu:23) */
+/** Stands in for the controller and the agents. */
 export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
-  hears: Bar | Regular | Demand | HoldMulticasts | Announce | GotWord | Survey | Shoot,
+  hears: Bar | Regular | Demand | HoldMulticasts | Announce | DeliverMessage | QueryTopology | CallFenceAgent,
   emits: ProtocolAgreed
     | Announce
-    | CastWord
+    | MulticastMessage
     | FencingAccepted
     | Serving
     | FencingOrdered
     | Announced
-    | Surveyed
+    | TopologyResult
     | Acted
-    | Shot,
+    | FenceAgentResult,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'FencerHost',
   module: 'cluster/models/fence-consent',
-  hash: '468737a0146985213aa0f0867ceb7720592a8b53df02c3d6f3b6b5bc425f3864',
+  hash: $hashes['cluster/models/fence-consent.FencerHost'],
   config: settingsOfFencerHost.fields,
   phases: [],
   state: rulesOfFencerHost.state,
@@ -469,22 +459,22 @@ export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
     DemandShape,
     HoldMulticastsShape,
     AnnounceShape,
-    GotWordShape,
-    SurveyShape,
-    ShootShape,
+    DeliverMessageShape,
+    QueryTopologyShape,
+    CallFenceAgentShape,
   ],
   sends: [],
   emits: [
     ProtocolAgreedShape,
     AnnounceShape,
-    CastWordShape,
+    MulticastMessageShape,
     FencingAcceptedShape,
     ServingShape,
     FencingOrderedShape,
     AnnouncedShape,
-    SurveyedShape,
+    TopologyResultShape,
     ActedShape,
-    ShotShape,
+    FenceAgentResultShape,
   ],
   sites: sitesOfFencerHost,
   rules: rulesOfFencerHost,
@@ -539,7 +529,7 @@ function copyOfWiring(state: WiringState): Open<WiringState> {
 function reactOfWiring(name: string): Reaction<WiringWork> {
   return match<string, Reaction<WiringWork>>(name)
     .with('start', () => () => {})
-    .with('Shoot', () => (x, { body, at }) => onShootOfWiring(x, body as Shoot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgentOfWiring(x, body as CallFenceAgent, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('Acted', () => (x, { body, at }) => onActed(x, body as Acted, at))
     .with('SwitchOnTimedOut', () => (x, { body, at }) => onSwitchOnTimedOut(x, body as SwitchOnTimedOut, at))
@@ -547,8 +537,7 @@ function reactOfWiring(name: string): Reaction<WiringWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:122 */
-function onShootOfWiring(x: WiringWork, { device, action }: Shoot, node: NodeId): void {
+function onCallFenceAgentOfWiring(x: WiringWork, { device, action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(0, action === 'on')) {
     state.calling = x.wrote(1, union(state.calling, setOf<NodeId>([node])))
@@ -557,7 +546,6 @@ function onShootOfWiring(x: WiringWork, { device, action }: Shoot, node: NodeId)
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:129 */
 function onCrash(x: WiringWork, node: NodeId): void {
   const { state } = x
   state.orphans = x.wrote(4, union(state.orphans, intersect(state.calling, setOf<NodeId>([node]))))
@@ -565,7 +553,6 @@ function onCrash(x: WiringWork, node: NodeId): void {
   state.missing = x.wrote(6, without(state.missing, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/fence-consent.mu:134 */
 function onActed(x: WiringWork, { device, action, orphaned }: Acted, node: NodeId): void {
   const { state } = x
   if (x.asked(7, orphaned)) {
@@ -582,13 +569,11 @@ function onActed(x: WiringWork, { device, action, orphaned }: Acted, node: NodeI
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:139 */
 function onSwitchOnTimedOut(x: WiringWork, { call }: SwitchOnTimedOut, node: NodeId): void {
   const { state } = x
   state.overdue = x.wrote(13, state.overdue || has(union(state.calling, state.orphans), call.fencer))
 }
 
-/** spec/cluster/models/fence-consent.mu:140 */
 function onFencingOver(x: WiringWork, { action, done: done2 }: FencingOver, node: NodeId): void {
   const { state } = x
   x.assert(14, 'reallyOff', !done2 || action === 'on' || !has(state.missing, node))
@@ -635,20 +620,19 @@ const rulesOfWiring: Rules<WiringConfig, WiringState> = {
 
 /**
  * The true state of the two devices. The models' rings have no network over which the target could report it to `FencedIsOff`.
- * (spec/cluster/models/fence-consent.mu:112)
  */
 export const Wiring: Machine<WiringConfig, WiringState> = {
   kind: 'monitor',
   name: 'Wiring',
   module: 'cluster/models/fence-consent',
-  hash: 'ee6c78ef651b640ba0aad1d1fd79e2c82f6a90160dc6b30a179718ce753a14e6',
+  hash: $hashes['cluster/models/fence-consent.Wiring'],
   config: settingsOfWiring.fields,
   phases: [],
   state: rulesOfWiring.state,
   timers: [],
   receives: [],
   hears: [
-    ShootShape,
+    CallFenceAgentShape,
     ActedShape,
     SwitchOnTimedOutShape,
     FencingOverShape,
@@ -701,7 +685,6 @@ function reactOfConfinement(name: string): Reaction<ConfinementWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:167 */
 function onFencingAccepted(x: ConfinementWork, node: NodeId): void {
   const { state } = x
   if (x.asked(0, node === 3)) {
@@ -709,7 +692,6 @@ function onFencingAccepted(x: ConfinementWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:170 */
 function onFencingOrdered(x: ConfinementWork, { request }: FencingOrdered, node: NodeId): void {
   const { state } = x
   if (x.asked(2, request.action === 'on')) {
@@ -717,7 +699,6 @@ function onFencingOrdered(x: ConfinementWork, { request }: FencingOrdered, node:
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:173 */
 function onActedOfConfinement(x: ConfinementWork, { action }: Acted, node: NodeId): void {
   const { state } = x
   x.assert(4, 'staysIsolated', action !== 'on' || !state.confined)
@@ -746,15 +727,12 @@ const rulesOfConfinement: Rules<ConfinementConfig, ConfinementState> = {
   draft: (before, write) => produce<ConfinementState, Open<ConfinementState>>(before, write),
 }
 
-/**
- * A fenced node is reconnected only by an unfencing that is requested afterwards.
- * (spec/cluster/models/fence-consent.mu:163)
- */
+/** A fenced node is reconnected only by an unfencing that is requested afterwards. */
 export const Confinement: Machine<ConfinementConfig, ConfinementState> = {
   kind: 'monitor',
   name: 'Confinement',
   module: 'cluster/models/fence-consent',
-  hash: 'b6bc4b1417c0f5f14ffd2afe20effaabdf7db70e24f04616b154aa79f08ca568',
+  hash: $hashes['cluster/models/fence-consent.Confinement'],
   config: settingsOfConfinement.fields,
   phases: [],
   state: rulesOfConfinement.state,
@@ -811,13 +789,11 @@ function reactOfOneRequest(name: string): Reaction<OneRequestWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:192 */
 function onActedOfOneRequest(x: OneRequestWork, { device }: Acted, node: NodeId): void {
   const { state } = x
   state.callers = x.wrote(0, put(state.callers, device, node))
 }
 
-/** spec/cluster/models/fence-consent.mu:193 */
 function onFencingOverOfOneRequest(x: OneRequestWork, { done: done2 }: FencingOver, node: NodeId): void {
   const { state } = x
   if (x.asked(1, done2)) {
@@ -825,7 +801,6 @@ function onFencingOverOfOneRequest(x: OneRequestWork, { done: done2 }: FencingOv
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:196 */
 function onFencingFailed(x: OneRequestWork, node: NodeId): void {
   const { state } = x
   state.result = x.wrote(3, false)
@@ -854,12 +829,12 @@ const rulesOfOneRequest: Rules<OneRequestConfig, OneRequestState> = {
   draft: (before, write) => produce<OneRequestState, Open<OneRequestState>>(before, write),
 }
 
-/** The calls and the result of one request. (spec/cluster/models/fence-consent.mu:187) */
+/** The calls and the result of one request. */
 export const OneRequest: Machine<OneRequestConfig, OneRequestState> = {
   kind: 'monitor',
   name: 'OneRequest',
   module: 'cluster/models/fence-consent',
-  hash: '7421e1a31aca0514cc104c6ff135fa2d513842bc63fb8972c43e6b9cba67ceb9',
+  hash: $hashes['cluster/models/fence-consent.OneRequest'],
   config: settingsOfOneRequest.fields,
   phases: [],
   state: rulesOfOneRequest.state,

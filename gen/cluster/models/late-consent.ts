@@ -19,10 +19,10 @@ import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../..
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type ConsentAsked, ConsentAskedShape } from '../../cluster/fence-scheduler.ts'
 import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
   type NotSwitchingOff,
   NotSwitchingOffShape,
-  type Shoot,
-  ShootShape,
   type SwitchOnDecided,
   SwitchOnDecidedShape,
 } from '../../cluster/fencer.ts'
@@ -36,7 +36,13 @@ import {
   type View,
   ViewShape,
 } from '../../cluster/models/nodelist.ts'
-import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import {
+  type DeliverMessage,
+  DeliverMessageShape,
+  type MulticastMessage,
+  MulticastMessageShape,
+} from '../../cluster/models/watchdog.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring } from '../../totem/types.ts'
 
 /**
@@ -54,7 +60,7 @@ const Acted$ = maker<Acted>('kind', 'device', 'action', 'orphaned')
 const Highest$ = maker<Carried>('kind', 'seq')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Word$ = maker<Carried>('kind', 'word')
-const GotWord$ = maker<GotWord>('kind', 'payload', 'from')
+const DeliverMessage$ = maker<DeliverMessage>('kind', 'payload', 'from')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 
@@ -91,22 +97,20 @@ function copyOfSurvivingAgent(state: SurvivingAgentState): Open<SurvivingAgentSt
 /** Which handler takes an input of this name, or why none does. */
 function reactOfSurvivingAgent(name: string): Reaction<SurvivingAgentWork> {
   return match<string, Reaction<SurvivingAgentWork>>(name)
-    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
     .with('Acted', () => (x, { body }) => onActed(x, body as Acted))
     .with('start', () => x => onStart(x))
     .with('completes', () => (x, { body }) => onCompletes(x, body as Completes))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/late-consent.mu:20 */
-function onShoot(x: SurvivingAgentWork, { device, action }: Shoot): void {
+function onCallFenceAgent(x: SurvivingAgentWork, { device, action }: CallFenceAgent): void {
   const { state } = x
   if (x.asked(0, action === 'on')) {
     state.switchingDevice = x.wrote(1, device)
   }
 }
 
-/** spec/cluster/models/late-consent.mu:23 */
 function onActed(x: SurvivingAgentWork, { orphaned }: Acted): void {
   const { state } = x
   if (x.asked(2, !orphaned)) {
@@ -114,7 +118,6 @@ function onActed(x: SurvivingAgentWork, { orphaned }: Acted): void {
   }
 }
 
-/** spec/cluster/models/late-consent.mu:26 */
 function onStart(x: SurvivingAgentWork): void {
   const { state } = x
   const device = state.switchingDevice
@@ -124,7 +127,6 @@ function onStart(x: SurvivingAgentWork): void {
   state.switchingDevice = x.wrote(4, null)
 }
 
-/** spec/cluster/models/late-consent.mu:30 */
 function onCompletes(x: SurvivingAgentWork, { device }: Completes): void {
   x.emit(Acted$({ kind: 'Acted', device, action: 'on', orphaned: true }))
 }
@@ -152,25 +154,22 @@ const rulesOfSurvivingAgent: Rules<SurvivingAgentConfig, SurvivingAgentState> = 
   draft: (before, write) => produce<SurvivingAgentState, Open<SurvivingAgentState>>(before, write),
 }
 
-/**
- * Completes a killed daemon's call of `on`, at any time after the restart.
- * (spec/cluster/models/late-consent.mu:14)
- */
+/** Completes a killed daemon's call of `on`, at any time after the restart. */
 export const SurvivingAgent: Machine<SurvivingAgentConfig, SurvivingAgentState, {
-  hears: Shoot | Acted,
+  hears: CallFenceAgent | Acted,
   emits: Acted,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'SurvivingAgent',
   module: 'cluster/models/late-consent',
-  hash: 'ef6140fefbfac9ae5da6a4b57b9e07bff1bafe967a0b1888645a89fb9e968d63',
+  hash: $hashes['cluster/models/late-consent.SurvivingAgent'],
   config: settingsOfSurvivingAgent.fields,
   phases: [],
   state: rulesOfSurvivingAgent.state,
   timers: [{ kind: 'record', name: 'completes', tag: true, fields: [{ name: 'device', shape: { kind: 'text' } }] }],
   receives: [],
-  hears: [ShootShape, ActedShape],
+  hears: [CallFenceAgentShape, ActedShape],
   sends: [],
   emits: [ActedShape],
   sites: sitesOfSurvivingAgent,
@@ -219,12 +218,11 @@ function reactOfNumberedRings(name: string): Reaction<NumberedRingsWork> {
   return match<string, Reaction<NumberedRingsWork>>(name)
     .with('start', () => () => {})
     .with('View', () => (x, { body }) => onView(x, body as View))
-    .with('CastWord', () => (x, { body }) => onCastWord(x, body as CastWord))
+    .with('CastWord', () => (x, { body }) => onMulticastMessage(x, body as MulticastMessage))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/late-consent.mu:42 */
 function onView(x: NumberedRingsWork, { members }: View): void {
   const { state } = x
   state.forming = x.wrote(0, members)
@@ -232,17 +230,15 @@ function onView(x: NumberedRingsWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/late-consent.mu:47 */
-function onCastWord(x: NumberedRingsWork, { payload }: CastWord): void {
+function onMulticastMessage(x: NumberedRingsWork, { payload }: MulticastMessage): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: payload }) }))
 }
 
-/** spec/cluster/models/late-consent.mu:48 */
 function onDeliver(x: NumberedRingsWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
     const { word: msg } = payload
-    x.emit(GotWord$({ kind: 'GotWord', payload: msg, from: from2 }))
+    x.emit(DeliverMessage$({ kind: 'GotWord', payload: msg, from: from2 }))
   } else {
     const { seq } = payload
     state.highest = x.wrote(2, Math.max(state.highest, int(seq + 1, '52:33')))
@@ -282,27 +278,24 @@ const rulesOfNumberedRings: Rules<NumberedRingsConfig, NumberedRingsState> = {
   draft: (before, write) => produce<NumberedRingsState, Open<NumberedRingsState>>(before, write),
 }
 
-/**
- * Gives the abstract views increasing ring ids, by which the members recognise late messages.
- * (spec/cluster/models/late-consent.mu:34)
- */
+/** Gives the abstract views increasing ring ids, by which the members recognise late messages. */
 export const NumberedRings: Machine<NumberedRingsConfig, NumberedRingsState, {
-  hears: View | CastWord | Deliver,
-  emits: Multicast | GotWord | Regular,
+  hears: View | MulticastMessage | Deliver,
+  emits: Multicast | DeliverMessage | Regular,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'NumberedRings',
   module: 'cluster/models/late-consent',
-  hash: 'ab013343a2e60737a5f9f846401d3c279331cd52ba2599e6d30db6a433050b80',
+  hash: $hashes['cluster/models/late-consent.NumberedRings'],
   config: settingsOfNumberedRings.fields,
   phases: [],
   state: rulesOfNumberedRings.state,
   timers: [],
   receives: [],
-  hears: [ViewShape, CastWordShape, DeliverShape],
+  hears: [ViewShape, MulticastMessageShape, DeliverShape],
   sends: [],
-  emits: [MulticastShape, GotWordShape, RegularShape],
+  emits: [MulticastShape, DeliverMessageShape, RegularShape],
   sites: sitesOfNumberedRings,
   rules: rulesOfNumberedRings,
   configure: (self, given) => configure(settingsOfNumberedRings, self, given),
@@ -353,7 +346,6 @@ function reactOfFreshConsent(name: string): Reaction<FreshConsentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/late-consent.mu:71 */
 function onRegular(x: FreshConsentWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   state.views = x.wrote(0, put(state.views, node, members))
@@ -362,13 +354,11 @@ function onRegular(x: FreshConsentWork, { members }: Regular, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/late-consent.mu:75 */
 function onConsentAsked(x: FreshConsentWork, node: NodeId): void {
   const { state } = x
   state.awaited = x.wrote(3, put(state.awaited, node, valueAt(state.views, node, '75:46')))
 }
 
-/** spec/cluster/models/late-consent.mu:76 */
 function onNotSwitchingOff(x: FreshConsentWork, { proposal }: NotSwitchingOff, node: NodeId): void {
   const { state } = x
   if (x.asked(4, has(state.awaited, proposal.fencer))) {
@@ -380,7 +370,6 @@ function onNotSwitchingOff(x: FreshConsentWork, { proposal }: NotSwitchingOff, n
   }
 }
 
-/** spec/cluster/models/late-consent.mu:81 */
 function onSwitchOnDecided(x: FreshConsentWork, { allowed }: SwitchOnDecided, node: NodeId): void {
   const { state } = x
   x.assert(6, 'consented', !allowed || size(valueAt(state.awaited, node, '82:38')) === 0)
@@ -422,15 +411,12 @@ const rulesOfFreshConsent: Rules<FreshConsentConfig, FreshConsentState> = {
   draft: (before, write) => produce<FreshConsentState, Open<FreshConsentState>>(before, write),
 }
 
-/**
- * A call of `on` is allowed only when every member has consented to it on the fencer's present ring.
- * (spec/cluster/models/late-consent.mu:65)
- */
+/** A call of `on` is allowed only when every member has consented to it on the fencer's present ring. */
 export const FreshConsent: Machine<FreshConsentConfig, FreshConsentState> = {
   kind: 'monitor',
   name: 'FreshConsent',
   module: 'cluster/models/late-consent',
-  hash: 'c0537b7d2a48693d9dab10360ceba1f4ab11fcc55fc25eb4a365a90ba32c883f',
+  hash: $hashes['cluster/models/late-consent.FreshConsent'],
   config: settingsOfFreshConsent.fields,
   phases: [],
   state: rulesOfFreshConsent.state,

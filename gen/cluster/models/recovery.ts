@@ -20,22 +20,23 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } f
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import type { CleanupRequest } from '../../cluster/cleanup.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type Announce,
   AnnounceShape,
-  type Ask,
-  AskShape,
   type Cluster,
-  type Ended,
-  EndedShape,
-  type Order,
-  type Run,
-  RunShape,
-  type Settles,
-  SettlesShape,
+  type ClusterRequest,
+  type RunAgent,
+  RunAgentShape,
+  type SettlingRequested,
+  SettlingRequestedShape,
+  type SubmitRequest,
+  SubmitRequestShape,
 } from '../../cluster/messages.ts'
 import { set, trial, value } from '../../cluster/models/cibs.ts'
-import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
-import { type Notice, NoticeShape } from '../../cluster/recovery.ts'
+import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type RecoveryHint, RecoveryHintShape } from '../../cluster/recovery.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
 import {
   exitError,
@@ -58,17 +59,14 @@ const { int, itemAt } = partialOps(file)
 
 /**
  * Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
- * `StepBack`: this node goes into standby. (spec/cluster/models/recovery.mu:19)
+ * `StepBack`: this node goes into standby.
  */
 export type BaseDies = Rec & { readonly kind: 'BaseDies' }
 
-/** spec/cluster/models/recovery.mu:20 */
 export type BaseBreaks = Rec & { readonly kind: 'BaseBreaks' }
 
-/** spec/cluster/models/recovery.mu:21 */
 export type Forgive = Rec & { readonly kind: 'Forgive' }
 
-/** spec/cluster/models/recovery.mu:22 */
 export type StepBack = Rec & { readonly kind: 'StepBack' }
 
 export const BaseDiesShape: RecordShape = { kind: 'record', name: 'BaseDies', tag: true, fields: [] }
@@ -81,17 +79,16 @@ export const StepBackShape: RecordShape = { kind: 'record', name: 'StepBack', ta
 
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const works$ = maker<Works>('kind', 'job')
-const Settles$ = maker<Settles>('kind', 'job')
+const SettlingRequested$ = maker<SettlingRequested>('kind', 'job')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
-const CleanUp$ = maker<Order>('kind', 'cleanup')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const SetStandby$ = maker<Order>('kind', 'node', 'on')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const SetStandby$ = maker<ClusterRequest>('kind', 'node', 'on')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
 export const threshold: number = 3
 
-/** spec/cluster/models/recovery.mu:111 */
 export function grouped(): Cluster {
   const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
   const member = alter(itemAt(cib.resources, 0, '113:31'), { parent: 0 })
@@ -116,7 +113,7 @@ export interface GroupAgentsConfig {
 
 export interface GroupAgentsState {
   readonly active: SortedSet<string>
-  readonly told: SortedMap<string, Notice>
+  readonly told: SortedMap<string, RecoveryHint>
   /** Resources whose last hint announced a local start that has not been attempted yet. */
   readonly expecting: SortedSet<string>
   readonly broken: boolean
@@ -135,7 +132,7 @@ const works = (job: Job): Works => works$({ kind: 'works', job })
 function freshOfGroupAgents(): GroupAgentsState {
   return {
     active: emptySet<string>(),
-    told: emptyMap<string, Notice>(),
+    told: emptyMap<string, RecoveryHint>(),
     expecting: emptySet<string>(),
     broken: false,
     deaths: 0,
@@ -159,7 +156,7 @@ function copyOfGroupAgents(state: GroupAgentsState): Open<GroupAgentsState> {
 function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
   return match<string, Reaction<GroupAgentsWork>>(name)
     .with('start', () => () => {})
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('works', () => (x, { body }) => onWorks(x, body as Works))
     .with('BaseDies', () => x => onBaseDies(x))
     .with('BaseBreaks', () => x => onBaseBreaks(x))
@@ -168,8 +165,7 @@ function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:42 */
-function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
+function onRunAgent(x: GroupAgentsWork, { job, notice }: RunAgent): void {
   const { state } = x
   if (x.asked(0, job.task === taskStart)) {
     state.expecting = x.wrote(1, without(state.expecting, setOf<string>([job.name])))
@@ -193,7 +189,6 @@ function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   }
 }
 
-/** spec/cluster/models/recovery.mu:57 */
 function onWorks(x: GroupAgentsWork, { job }: Works): void {
   const { config, state } = x
   const fails = job.task === taskSettle || job.task === taskStart && job.name === 'base' && state.broken
@@ -206,12 +201,11 @@ function onWorks(x: GroupAgentsWork, { job }: Works): void {
     )
   }
   if (x.asked(7, job.task === taskStop && has(config.settling, job.name))) {
-    x.emit(Settles$({ kind: 'Settles', job }))
+    x.emit(SettlingRequested$({ kind: 'Settles', job }))
   }
   end(x, job, fails ? exitError : exitOk)
 }
 
-/** spec/cluster/models/recovery.mu:70 */
 function onBaseDies(x: GroupAgentsWork): void {
   const { state } = x
   if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
@@ -219,15 +213,13 @@ function onBaseDies(x: GroupAgentsWork): void {
   state.deaths = x.wrote(10, int(state.deaths + 1, '73:15'))
 }
 
-/** spec/cluster/models/recovery.mu:75 */
 function onBaseBreaks(x: GroupAgentsWork): void {
   const { state } = x
   state.broken = x.wrote(11, true)
 }
 
-/** spec/cluster/models/recovery.mu:76 */
 function onForgive(x: GroupAgentsWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 1,
     order: CleanUp$({
@@ -244,15 +236,13 @@ function onForgive(x: GroupAgentsWork): void {
   }))
 }
 
-/** spec/cluster/models/recovery.mu:79 */
 function onStepBack(x: GroupAgentsWork): void {
   const { self } = x
-  x.emit(Ask$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
+  x.emit(SubmitRequest$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
 }
 
-/** spec/cluster/models/recovery.mu:66 */
 function end(x: GroupAgentsWork, job: Job, code: number): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+  x.emit(AgentExited$({ kind: 'Ended', job, ending: AgentResult$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
@@ -283,7 +273,7 @@ const sitesOfGroupAgents: readonly Site[] = [
 const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
   state: [
     { name: 'active', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
-    { name: 'told', shape: { kind: 'map', key: { kind: 'text' }, of: NoticeShape }, durable: false },
+    { name: 'told', shape: { kind: 'map', key: { kind: 'text' }, of: RecoveryHintShape }, durable: false },
     { name: 'expecting', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'broken', shape: { kind: 'bool' }, durable: false },
     { name: 'deaths', shape: { kind: 'int' }, durable: false },
@@ -293,24 +283,24 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
   draft: (before, write) => produce<GroupAgentsState, Open<GroupAgentsState>>(before, write),
 }
 
-/** Agents that remember the hint of their last stop. (spec/cluster/models/recovery.mu:27) */
+/** Agents that remember the hint of their last stop. */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
-  hears: Run | BaseDies | BaseBreaks | Forgive | StepBack,
-  emits: Ended | Settles | Ask,
+  hears: RunAgent | BaseDies | BaseBreaks | Forgive | StepBack,
+  emits: AgentExited | SettlingRequested | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'GroupAgents',
   module: 'cluster/models/recovery',
-  hash: 'a4ce9ddb6994c06ef95e642c2d7bc9f018ec2953da5071d49c7080098fb40987',
+  hash: $hashes['cluster/models/recovery.GroupAgents'],
   config: settingsOfGroupAgents.fields,
   phases: [],
   state: rulesOfGroupAgents.state,
   timers: [{ kind: 'record', name: 'works', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
-  hears: [RunShape, BaseDiesShape, BaseBreaksShape, ForgiveShape, StepBackShape],
+  hears: [RunAgentShape, BaseDiesShape, BaseBreaksShape, ForgiveShape, StepBackShape],
   sends: [],
-  emits: [EndedShape, SettlesShape, AskShape],
+  emits: [AgentExitedShape, SettlingRequestedShape, SubmitRequestShape],
   sites: sitesOfGroupAgents,
   rules: rulesOfGroupAgents,
   configure: (self, given) => configure(settingsOfGroupAgents, self, given),
@@ -351,20 +341,18 @@ function copyOfAnnouncements(state: AnnouncementsState): Open<AnnouncementsState
 function reactOfAnnouncements(name: string): Reaction<AnnouncementsWork> {
   return match<string, Reaction<AnnouncementsWork>>(name)
     .with('start', () => () => {})
-    .with('Settles', () => (x, { at }) => onSettles(x, at))
-    .with('Run', () => (x, { body, at }) => onRunOfAnnouncements(x, body as Run, at))
+    .with('Settles', () => (x, { at }) => onSettlingRequested(x, at))
+    .with('Run', () => (x, { body, at }) => onRunAgentOfAnnouncements(x, body as RunAgent, at))
     .with('Announce', () => (x, { body, at }) => onAnnounce(x, body as Announce, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:89 */
-function onSettles(x: AnnouncementsWork, node: NodeId): void {
+function onSettlingRequested(x: AnnouncementsWork, node: NodeId): void {
   const { state } = x
   state.owed = x.wrote(0, union(state.owed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/recovery.mu:90 */
-function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: NodeId): void {
+function onRunAgentOfAnnouncements(x: AnnouncementsWork, { job, notice }: RunAgent, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withinThreshold', notice !== null ? (notice.left ?? 0) >= 0 && (notice.left ?? 0) <= threshold : true)
   x.assert(2, 'onStopsOnly', notice !== null === among<string>(job.task, taskStop, taskSettle))
@@ -374,7 +362,6 @@ function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: 
   }
 }
 
-/** spec/cluster/models/recovery.mu:102 */
 function onAnnounce(x: AnnouncementsWork, { word: msg }: Announce, node: NodeId): void {
   x.assert(6, 'changesNothing', msg.kind === 'Ran' ? msg.job.task !== taskSettle : true)
 }
@@ -404,18 +391,17 @@ const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
   draft: (before, write) => produce<AnnouncementsState, Open<AnnouncementsState>>(before, write),
 }
 
-/** spec/cluster/models/recovery.mu:84 */
 export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
   kind: 'monitor',
   name: 'Announcements',
   module: 'cluster/models/recovery',
-  hash: '27b27d2b378d60b238f979ea75352354539bf6e291b5cd5ac1fb095282a444fc',
+  hash: $hashes['cluster/models/recovery.Announcements'],
   config: settingsOfAnnouncements.fields,
   phases: [],
   state: rulesOfAnnouncements.state,
   timers: [],
   receives: [],
-  hears: [SettlesShape, RunShape, AnnounceShape],
+  hears: [SettlingRequestedShape, RunAgentShape, AnnounceShape],
   sends: [],
   emits: [],
   sites: sitesOfAnnouncements,

@@ -17,7 +17,13 @@ import {
 } from '../../../src/core/reduce.ts'
 import type { SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Shoot, ShootShape, type Shot, ShotShape } from '../../cluster/fencer.ts'
+import {
+  type CallFenceAgent,
+  CallFenceAgentShape,
+  type FenceAgentResult,
+  FenceAgentResultShape,
+} from '../../cluster/fencer.ts'
+import { $hashes } from '../../hashes.ts'
 
 /** The fencing of a satellite that comes back too late. */
 
@@ -58,21 +64,19 @@ function copy(state: DeviceSuccessState): Open<DeviceSuccessState> {
 function react(name: string): Reaction<DeviceSuccessWork> {
   return match<string, Reaction<DeviceSuccessWork>>(name)
     .with('start', () => () => {})
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
-    .with('Shot', () => (x, { body, at }) => onShot(x, body as Shot, at))
+    .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
+    .with('Shot', () => (x, { body, at }) => onFenceAgentResult(x, body as FenceAgentResult, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-fencing.mu:15 */
-function onShoot(x: DeviceSuccessWork, { device, action }: Shoot, node: NodeId): void {
+function onCallFenceAgent(x: DeviceSuccessWork, { device, action }: CallFenceAgent, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'switch' && action === 'reboot')) {
     state.calls = x.wrote(1, int(state.calls + 1, '16:61'))
   }
 }
 
-/** spec/cluster/models/remote-fencing.mu:18 */
-function onShot(x: DeviceSuccessWork, { done: done2 }: Shot, node: NodeId): void {
+function onFenceAgentResult(x: DeviceSuccessWork, { done: done2 }: FenceAgentResult, node: NodeId): void {
   const { state } = x
   state.reported = x.wrote(2, state.reported || done2)
 }
@@ -99,18 +103,17 @@ const rules: Rules<DeviceSuccessConfig, DeviceSuccessState> = {
   draft: (before, write) => produce<DeviceSuccessState, Open<DeviceSuccessState>>(before, write),
 }
 
-/** spec/cluster/models/remote-fencing.mu:10 */
 export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '25c6e6aea22e5a8ea519729bcceda2c7def6c0e8ad0ce212a8bc1ad128358312',
+  hash: $hashes['cluster/models/remote-fencing.DeviceSuccess'],
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [ShootShape, ShotShape],
+  hears: [CallFenceAgentShape, FenceAgentResultShape],
   sends: [],
   emits: [],
   sites,

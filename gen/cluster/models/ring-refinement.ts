@@ -17,7 +17,14 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../../cluster/messages.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type ControllerMessage,
+} from '../../cluster/messages.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
@@ -25,12 +32,10 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 
 const file = 'spec/cluster/models/ring-refinement.mu'
 
-/** spec/cluster/models/ring-refinement.mu:13 */
-export type Utter = Rec & { readonly kind: 'Utter' }
+export type SendOneMessage = Rec & { readonly kind: 'Utter' }
 
 /**
  * A ring as the controller sees it: its members, its quorum, and the senders of the messages delivered on it, in order.
- * (spec/cluster/models/ring-refinement.mu:16)
  */
 export type Seen = Rec & {
   readonly members: SortedSet<NodeId>
@@ -38,7 +43,6 @@ export type Seen = Rec & {
   readonly heard: List<NodeId>
 }
 
-/** spec/cluster/models/ring-refinement.mu:18 */
 export type Observed = Rec & {
   readonly latest: Seen
   readonly syncing: boolean
@@ -46,7 +50,13 @@ export type Observed = Rec & {
   readonly repeated: boolean
 }
 
-export const UtterShape: RecordShape = { kind: 'record', name: 'Utter', tag: true, fields: [] }
+export const SendOneMessageShape: RecordShape = {
+  kind: 'record',
+  name: 'Utter',
+  source: 'SendOneMessage',
+  tag: true,
+  fields: [],
+}
 
 export const SeenShape: RecordShape = {
   kind: 'record',
@@ -73,7 +83,7 @@ export const ObservedShape: RecordShape = {
 
 const Ring$ = maker<Ring>('rep', 'seq')
 const Seen$ = maker<Seen>('members', 'quorate', 'heard')
-const GoesOn$ = maker<CibWord>('kind', 'ring')
+const ResumeWithoutSatellites$ = maker<ControllerMessage>('kind', 'ring')
 const Announce$ = maker<Announce>('kind', 'word')
 const Observed$ = maker<Observed>('latest', 'syncing', 'carried', 'repeated')
 
@@ -130,7 +140,7 @@ function copy(state: OnlookerState): Open<OnlookerState> {
 function react(name: string): Reaction<OnlookerWork> {
   return match<string, Reaction<OnlookerWork>>(name)
     .with('start', () => () => {})
-    .with('Utter', () => x => onUtter(x))
+    .with('Utter', () => x => onSendOneMessage(x))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
@@ -138,16 +148,14 @@ function react(name: string): Reaction<OnlookerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ring-refinement.mu:37 */
-function onUtter(x: OnlookerWork): void {
+function onSendOneMessage(x: OnlookerWork): void {
   const { state } = x
   // each node sends one message, on a synchronised ring of both
   if (!x.asked(3, !state.uttered && !state.syncing && size(state.synced.members) === 2)) return x.refuse(3)
   state.uttered = x.wrote(4, true)
-  x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.ring }) }))
+  x.emit(Announce$({ kind: 'Announce', word: ResumeWithoutSatellites$({ kind: 'GoesOn', ring: state.ring }) }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:43 */
 function onRegular(x: OnlookerWork, { members }: Regular): void {
   const { state } = x
   state.syncing = x.wrote(5, true)
@@ -155,23 +163,20 @@ function onRegular(x: OnlookerWork, { members }: Regular): void {
   state.latest = x.wrote(7, alter(state.latest, { members, heard: List.of<NodeId>() }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:48 */
 function onQuorumChanged(x: OnlookerWork, { quorate }: QuorumChanged): void {
   const { state } = x
   see(x, alter(state.latest, { quorate }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:49 */
 function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
-  if (x.asked(8, same(msg, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
+  if (x.asked(8, same(msg, ResumeWithoutSatellites$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
     see(x, alter(state.latest, { heard: append(state.latest.heard, from2) }))
   } else {
     state.carried = x.wrote(9, true)
   }
 }
 
-/** spec/cluster/models/ring-refinement.mu:56 */
 function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   state.ring = x.wrote(10, done2)
@@ -179,7 +184,6 @@ function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   see(x, state.latest)
 }
 
-/** spec/cluster/models/ring-refinement.mu:61 */
 function see(x: OnlookerWork, now: Seen): void {
   const { state } = x
   state.latest = x.wrote(0, now)
@@ -188,7 +192,7 @@ function see(x: OnlookerWork, now: Seen): void {
   }
 }
 
-/** Everything that the controller can observe of the ring. (spec/cluster/models/ring-refinement.mu:36) */
+/** Everything that the controller can observe of the ring. */
 function observed({ state }: OnlookerReading): Observed {
   return Observed$({ latest: state.latest, syncing: state.syncing, carried: state.carried, repeated: state.repeated })
 }
@@ -229,25 +233,22 @@ const rules: Rules<OnlookerConfig, OnlookerState> = {
   draft: (before, write) => produce<OnlookerState, Open<OnlookerState>>(before, write),
 }
 
-/**
- * Stands in for the controller, above the abstract or the real ring.
- * (spec/cluster/models/ring-refinement.mu:21)
- */
+/** Stands in for the controller, above the abstract or the real ring. */
 export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
-  hears: Utter | Regular | QuorumChanged | Announced | SyncDone,
+  hears: SendOneMessage | Regular | QuorumChanged | Announced | SyncDone,
   emits: Announce,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '9852f770f593c382701294dc56c422a0d1b9a554949da86192e953b006512f94',
+  hash: $hashes['cluster/models/ring-refinement.Onlooker'],
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [UtterShape, RegularShape, QuorumChangedShape, AnnouncedShape, SyncDoneShape],
+  hears: [SendOneMessageShape, RegularShape, QuorumChangedShape, AnnouncedShape, SyncDoneShape],
   sends: [],
   emits: [AnnounceShape],
   sites,
@@ -257,3 +258,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Utter = SendOneMessage
+export const UtterShape = SendOneMessageShape

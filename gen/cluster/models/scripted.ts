@@ -23,21 +23,19 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type Order,
-  OrderShape,
+  type ClusterRequest,
+  ClusterRequestShape,
 } from '../../cluster/messages.ts'
 import { type Carry, CarryShape } from '../../cluster/models/abstract-ring.ts'
 import { answersStopped, ticketOrder } from '../../cluster/ticket-requests.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Ring } from '../../totem/types.ts'
 
 /** Single machines for scenarios that play their host and the other members. Node 1 is the one under test. */
 
 const file = 'spec/cluster/models/scripted.mu'
 
-/**
- * A ticket member's request, and what the node's control socket makes of it.
- * (spec/cluster/models/scripted.mu:87)
- */
+/** A ticket member's request, and what the node's control socket makes of it. */
 export type TicketWritten = Rec & {
   readonly kind: 'TicketWritten'
   readonly granted: boolean
@@ -45,10 +43,9 @@ export type TicketWritten = Rec & {
   readonly validFor: number | null
 }
 
-/** spec/cluster/models/scripted.mu:88 */
 export type TicketOrdered = Rec & {
   readonly kind: 'TicketOrdered'
-  readonly order: Order
+  readonly order: ClusterRequest
   readonly stopped: boolean | null
 }
 
@@ -67,7 +64,10 @@ export const TicketOrderedShape: RecordShape = {
   kind: 'record',
   name: 'TicketOrdered',
   tag: true,
-  fields: [{ name: 'order', shape: OrderShape }, { name: 'stopped', shape: { kind: 'option', of: { kind: 'bool' } } }],
+  fields: [
+    { name: 'order', shape: ClusterRequestShape },
+    { name: 'stopped', shape: { kind: 'option', of: { kind: 'bool' } } },
+  ],
 }
 
 const Ring$ = maker<Ring>('rep', 'seq')
@@ -114,19 +114,16 @@ function reactOfLoopback(name: string): Reaction<LoopbackWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/scripted.mu:29 */
 function onAnnounce(x: LoopbackWork, { word: msg }: Announce): void {
   const { self } = x
   x.send(Carry$({ kind: 'Carry', word: msg }), self)
 }
 
-/** spec/cluster/models/scripted.mu:30 */
 function onCarry(x: LoopbackWork, { word: msg }: Carry): void {
   const { self } = x
   x.emit(Announced$({ kind: 'Announced', word: msg, from: self }))
 }
 
-/** spec/cluster/models/scripted.mu:31 */
 function onDateEvent(x: LoopbackWork, { event }: DateEvent): void {
   x.emit(EventDated$({ kind: 'EventDated', event }))
 }
@@ -146,7 +143,7 @@ const rulesOfLoopback: Rules<LoopbackConfig, LoopbackState> = {
   draft: (before, write) => produce<LoopbackState, Open<LoopbackState>>(before, write),
 }
 
-/** Delivers a node's own multicasts a millisecond later. (spec/cluster/models/scripted.mu:28) */
+/** Delivers a node's own multicasts a millisecond later. */
 export const Loopback: Machine<LoopbackConfig, LoopbackState, {
   hears: Announce | DateEvent,
   emits: Announced | EventDated,
@@ -155,7 +152,7 @@ export const Loopback: Machine<LoopbackConfig, LoopbackState, {
   kind: 'machine',
   name: 'Loopback',
   module: 'cluster/models/scripted',
-  hash: '90426cf77ac3e8ba44154577a8e18f17754df8fe7c677ad6cb8f66f63fb56339',
+  hash: $hashes['cluster/models/scripted.Loopback'],
   config: settingsOfLoopback.fields,
   phases: [],
   state: rulesOfLoopback.state,
@@ -204,7 +201,6 @@ function reactOfTicketSocket(name: string): Reaction<TicketSocketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/scripted.mu:91 */
 function onTicketWritten(x: TicketSocketWork, { granted, standby, validFor }: TicketWritten): void {
   const order = ticketOrder('shop', granted, standby, validFor)
   x.emit(TicketOrdered$({ kind: 'TicketOrdered', order, stopped: answersStopped(order, true) }))
@@ -225,7 +221,6 @@ const rulesOfTicketSocket: Rules<TicketSocketConfig, TicketSocketState> = {
   draft: (before, write) => produce<TicketSocketState, Open<TicketSocketState>>(before, write),
 }
 
-/** spec/cluster/models/scripted.mu:90 */
 export const TicketSocket: Machine<TicketSocketConfig, TicketSocketState, {
   hears: TicketWritten,
   emits: TicketOrdered,
@@ -234,7 +229,7 @@ export const TicketSocket: Machine<TicketSocketConfig, TicketSocketState, {
   kind: 'machine',
   name: 'TicketSocket',
   module: 'cluster/models/scripted',
-  hash: '587d3d51a19a09a7c65c60253ca1185a4515acffba526cae6acbfc67e1f8e6af',
+  hash: $hashes['cluster/models/scripted.TicketSocket'],
   config: settingsOfTicketSocket.fields,
   phases: [],
   state: rulesOfTicketSocket.state,

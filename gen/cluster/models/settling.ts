@@ -25,21 +25,22 @@ import {
   UpdateAttributeShape,
 } from '../../cluster/attributes.ts'
 import {
+  type AgentExited,
+  AgentExitedShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
   type ParametersCompared,
   ParametersComparedShape,
   type Reconfigured,
   ReconfiguredShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
 } from '../../cluster/messages.ts'
 import { promotable, set, sized, value } from '../../cluster/models/cibs.ts'
 import { labelIn } from '../../cluster/models/world.ts'
-import { type Ending, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
+import { type AgentResult, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Constraint, Location, Operation, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
 import {
   exitError,
@@ -63,12 +64,12 @@ const file = 'spec/cluster/models/settling.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
-const Ordered$ = maker<Constraint>('kind', '_1')
+const RscOrder$ = maker<Constraint>('kind', '_1')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
-const Needs$ = maker<Constraint>('kind', '_1')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 const exits$ = maker<Named>('kind')
 const AttributeValue$ = maker<AttributeValue>('exact', 'parsed', 'promotion', 'health')
 const Assign$ = maker<Assignment>('kind', 'value')
@@ -76,10 +77,9 @@ const Unset$ = maker<Assignment>('kind')
 const AttributeUpdate$ = maker<AttributeUpdate>('node', 'name', 'assignment', 'private', 'dampen')
 const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
-/** spec/cluster/models/settling.mu:85 */
 export function startOrder(first2: number, next: number): Order {
   return Order$({
     name: 'order',
@@ -96,7 +96,6 @@ export function startOrder(first2: number, next: number): Order {
 /**
  * `web` starts after an interleaved clone, which starts after a clone with a single instance. The second instance of the former can never
  * start, so the scheduler restarts `web` in every transition. The resource `shop` needs a ticket.
- * (spec/cluster/models/settling.mu:99)
  */
 export function behindUnrunnableInstance(): Cluster {
   const given2 = sized(2)
@@ -114,15 +113,14 @@ export function behindUnrunnableInstance(): Cluster {
         alter(web, { name: 'shop' }),
       ),
       constraints: List.of<Constraint>(
-        Ordered$({ kind: 'Ordered', _1: startOrder(1, 3) }),
-        Ordered$({ kind: 'Ordered', _1: startOrder(3, 0) }),
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 5, role: unknown_, loss: 'stop' }) }),
+        RscOrder$({ kind: 'Ordered', _1: startOrder(1, 3) }),
+        RscOrder$({ kind: 'Ordered', _1: startOrder(3, 0) }),
+        RscTicket$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 5, role: unknown_, loss: 'stop' }) }),
       ),
     }),
   })
 }
 
-/** spec/cluster/models/settling.mu:142 */
 export function withOtherAgent(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -138,7 +136,7 @@ export function withOtherAgent(given2: Cluster): Cluster {
   return given3
 }
 
-/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:166) */
+/** `address` may run only where the attribute `up` is set. */
 export function needingAttribute(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -157,15 +155,12 @@ export function needingAttribute(given2: Cluster): Cluster {
     discovery: 'always',
   })
   given3 = alter(given3, {
-    cib: alter(given3.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: location })) }),
+    cib: alter(given3.cib, { constraints: List.of<Constraint>(RscLocation$({ kind: 'Places', _1: location })) }),
   })
   return given3
 }
 
-/**
- * A promotable clone without monitors, whose first node has the highest promotion score.
- * (spec/cluster/models/settling.mu:226)
- */
+/** A promotable clone without monitors, whose first node has the highest promotion score. */
 export function favouringFirst(count: number): Cluster {
   let cluster: Cluster = promotable(sized(count), false)
   cluster = alter(cluster, {
@@ -257,21 +252,19 @@ function react(name: string): Reaction<PromptAgentsWork> {
   return match<string, Reaction<PromptAgentsWork>>(name)
     .with('start', () => () => {})
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('AttributeUpdated', () => x => onAttributeUpdated(x))
     .with('exits', () => x => onExits(x))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/settling.mu:45 */
 function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(0, labelIn(cluster))
 }
 
-/** spec/cluster/models/settling.mu:46 */
-function onRun(x: PromptAgentsWork, { job }: Run): void {
+function onRunAgent(x: PromptAgentsWork, { job }: RunAgent): void {
   const { config, self, state } = x
   if (x.asked(1, job.task === taskStart)) {
     state.active = x.wrote(2, union(state.active, setOf<string>([job.name])))
@@ -307,12 +300,10 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/settling.mu:65 */
 function onAttributeUpdated(x: PromptAgentsWork): void {
   x.arm(exits, 1000)
 }
 
-/** spec/cluster/models/settling.mu:66 */
 function onExits(x: PromptAgentsWork): void {
   const { state } = x
   if (!x.asked(14, state.writing !== null)) return x.refuse(14) // no agent waits
@@ -323,7 +314,6 @@ function onExits(x: PromptAgentsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/settling.mu:77 */
 function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): void {
   const { state } = x
   x.emit(ParametersCompared$({
@@ -333,14 +323,13 @@ function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/settling.mu:71 */
 function end(x: PromptAgentsWork, job: Job): void {
   const { config, self, state } = x
   const fails = job.task === taskPromote && has(config.faulty, self) && state.promotions <= config.failedPromotions
   const code: number = fails
     ? exitError
     : job.task === taskMonitor && !has(state.active, job.name) ? exitNotRunning : exitOk
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+  x.emit(AgentExited$({ kind: 'Ended', job, ending: AgentResult$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<PromptAgentsConfig> = {
@@ -394,25 +383,24 @@ const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
 /**
  * Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
  * Only the first `failedPromotions` promotions on the `faulty` nodes fail.
- * (spec/cluster/models/settling.mu:25)
  */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
-  hears: Reconfigured | Run | AttributeUpdated | CompareParameters,
-  emits: Ended | UpdateAttribute | ParametersCompared,
+  hears: Reconfigured | RunAgent | AttributeUpdated | CompareParameters,
+  emits: AgentExited | UpdateAttribute | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '054a2b32e8b6e9583bdfdafa4e728452980361a973a8e5a1cff993aebcdb9e1f',
+  hash: $hashes['cluster/models/settling.PromptAgents'],
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'exits', tag: true, fields: [] }],
   receives: [],
-  hears: [ReconfiguredShape, RunShape, AttributeUpdatedShape, CompareParametersShape],
+  hears: [ReconfiguredShape, RunAgentShape, AttributeUpdatedShape, CompareParametersShape],
   sends: [],
-  emits: [EndedShape, UpdateAttributeShape, ParametersComparedShape],
+  emits: [AgentExitedShape, UpdateAttributeShape, ParametersComparedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -17,19 +17,24 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Ask, AskShape, type Obey, ObeyShape, type Order } from '../../cluster/messages.ts'
+import {
+  type ApplyRequest,
+  ApplyRequestShape,
+  type ClusterRequest,
+  type SubmitRequest,
+  SubmitRequestShape,
+} from '../../cluster/messages.ts'
+import { $hashes } from '../../hashes.ts'
 
 /** What a site knows of its ticket member, and tickets that an operator handles without one. */
 
 const file = 'spec/cluster/models/ticket-members.mu'
 
-/** An operator's commands. (spec/cluster/models/ticket-members.mu:13) */
+/** An operator's commands. */
 export type GiveTicket = Rec & { readonly kind: 'GiveTicket' }
 
-/** spec/cluster/models/ticket-members.mu:14 */
 export type TakeTicket = Rec & { readonly kind: 'TakeTicket' }
 
-/** spec/cluster/models/ticket-members.mu:15 */
 export type ActivateTicket = Rec & { readonly kind: 'ActivateTicket' }
 
 export const GiveTicketShape: RecordShape = { kind: 'record', name: 'GiveTicket', tag: true, fields: [] }
@@ -38,9 +43,9 @@ export const TakeTicketShape: RecordShape = { kind: 'record', name: 'TakeTicket'
 
 export const ActivateTicketShape: RecordShape = { kind: 'record', name: 'ActivateTicket', tag: true, fields: [] }
 
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const SetTicketStandby$ = maker<ClusterRequest>('kind', 'ticket', 'on')
 
 export interface TicketOperatorConfig {}
 
@@ -77,39 +82,35 @@ function react(name: string): Reaction<TicketOperatorWork> {
     .with('GiveTicket', () => x => onGiveTicket(x))
     .with('TakeTicket', () => x => onTakeTicket(x))
     .with('ActivateTicket', () => x => onActivateTicket(x))
-    .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
+    .with('Obey', () => (x, { body }) => onApplyRequest(x, body as ApplyRequest))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ticket-members.mu:22 */
 function onGiveTicket(x: TicketOperatorWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 1,
     order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: true, standby: false }),
   }))
 }
 
-/** spec/cluster/models/ticket-members.mu:23 */
 function onTakeTicket(x: TicketOperatorWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 2,
     order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: false, standby: false }),
   }))
 }
 
-/** spec/cluster/models/ticket-members.mu:24 */
 function onActivateTicket(x: TicketOperatorWork): void {
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: 3,
     order: SetTicketStandby$({ kind: 'SetTicketStandby', ticket: 'shop', on: false }),
   }))
 }
 
-/** spec/cluster/models/ticket-members.mu:25 */
-function onObey(x: TicketOperatorWork, { order, from: from2 }: Obey): void {
+function onApplyRequest(x: TicketOperatorWork, { order, from: from2 }: ApplyRequest): void {
   const { state } = x
   matched: {
     if (order.kind === 'SetTicket') {
@@ -145,24 +146,23 @@ const rules: Rules<TicketOperatorConfig, TicketOperatorState> = {
   draft: (before, write) => produce<TicketOperatorState, Open<TicketOperatorState>>(before, write),
 }
 
-/** spec/cluster/models/ticket-members.mu:17 */
 export const TicketOperator: Machine<TicketOperatorConfig, TicketOperatorState, {
-  hears: GiveTicket | TakeTicket | ActivateTicket | Obey,
-  emits: Ask,
+  hears: GiveTicket | TakeTicket | ActivateTicket | ApplyRequest,
+  emits: SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'TicketOperator',
   module: 'cluster/models/ticket-members',
-  hash: '1bd132b44c33c57b911c3949ea418403495fbdd246191055e8db5237db8831c4',
+  hash: $hashes['cluster/models/ticket-members.TicketOperator'],
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [GiveTicketShape, TakeTicketShape, ActivateTicketShape, ObeyShape],
+  hears: [GiveTicketShape, TakeTicketShape, ActivateTicketShape, ApplyRequestShape],
   sends: [],
-  emits: [AskShape],
+  emits: [SubmitRequestShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -42,12 +42,12 @@ import {
   AnnounceShape,
   type Announced,
   AnnouncedShape,
-  type CibWord,
-  CibWordShape,
   type Cluster,
+  type ControllerMessage,
+  ControllerMessageShape,
   type Departing,
   DepartingShape,
-  type Report,
+  type MemberStatus,
   type Serving,
   ServingShape,
   type Synchronized,
@@ -67,6 +67,7 @@ import {
   type WatchdogArmed,
   WatchdogArmedShape,
 } from '../../cluster/watchdog.ts'
+import { $hashes } from '../../hashes.ts'
 import type { ResourceEntry } from '../../policy/cib.ts'
 import type { Value } from '../../policy/values.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
@@ -79,42 +80,36 @@ import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDo
 const file = 'spec/cluster/models/watchdog.mu'
 const { div, int, max, min } = partialOps(file)
 
-/** spec/cluster/models/watchdog.mu:12 */
 export type NewView = Rec & { readonly kind: 'NewView'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/watchdog.mu:13 */
-export type CastWord = Rec & { readonly kind: 'CastWord'; readonly payload: CibWord }
+export type MulticastMessage = Rec & { readonly kind: 'CastWord'; readonly payload: ControllerMessage }
 
-/** spec/cluster/models/watchdog.mu:14 */
-export type GotWord = Rec & { readonly kind: 'GotWord'; readonly payload: CibWord; readonly from: NodeId }
+export type DeliverMessage = Rec & {
+  readonly kind: 'GotWord'
+  readonly payload: ControllerMessage
+  readonly from: NodeId
+}
 
 /**
  * Faults. `Deafen`: a node misses all later membership changes, and receives only its own messages. `Stall`: the daemon of node 1
  * stalls before its next write. `Proceed`: it continues. `DaemonDies`: it dies. `ForeignFeed`: another program feeds the device.
- * (spec/cluster/models/watchdog.mu:18)
  */
 export type Deafen = Rec & { readonly kind: 'Deafen' }
 
-/** spec/cluster/models/watchdog.mu:19 */
 export type Stall = Rec & { readonly kind: 'Stall' }
 
-/** spec/cluster/models/watchdog.mu:20 */
 export type Proceed = Rec & { readonly kind: 'Proceed' }
 
-/** spec/cluster/models/watchdog.mu:21 */
-export type Perish = Rec & { readonly kind: 'Perish' }
+export type DaemonDies = Rec & { readonly kind: 'Perish' }
 
-/** spec/cluster/models/watchdog.mu:22 */
-export type Meddle = Rec & { readonly kind: 'Meddle' }
+export type ForeignFeed = Rec & { readonly kind: 'Meddle' }
 
-/** A stop has failed on node 1, and no device can fence it. (spec/cluster/models/watchdog.mu:24) */
-export type Condemn = Rec & { readonly kind: 'Condemn' }
+/** A stop has failed on node 1, and no device can fence it. */
+export type FenceSelf = Rec & { readonly kind: 'Condemn' }
 
-/** spec/cluster/models/watchdog.mu:25 */
 export type Depart = Rec & { readonly kind: 'Depart'; readonly vacant: boolean }
 
-/** spec/cluster/models/watchdog.mu:26 */
-export type Bitten = Rec & { readonly kind: 'Bitten' }
+export type WatchdogFired = Rec & { readonly kind: 'Bitten' }
 
 export const NewViewShape: RecordShape = {
   kind: 'record',
@@ -123,18 +118,20 @@ export const NewViewShape: RecordShape = {
   fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
-export const CastWordShape: RecordShape = {
+export const MulticastMessageShape: RecordShape = {
   kind: 'record',
   name: 'CastWord',
+  source: 'MulticastMessage',
   tag: true,
-  fields: [{ name: 'payload', shape: CibWordShape }],
+  fields: [{ name: 'payload', shape: ControllerMessageShape }],
 }
 
-export const GotWordShape: RecordShape = {
+export const DeliverMessageShape: RecordShape = {
   kind: 'record',
   name: 'GotWord',
+  source: 'DeliverMessage',
   tag: true,
-  fields: [{ name: 'payload', shape: CibWordShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [{ name: 'payload', shape: ControllerMessageShape }, { name: 'from', shape: { kind: 'node' } }],
 }
 
 export const DeafenShape: RecordShape = { kind: 'record', name: 'Deafen', tag: true, fields: [] }
@@ -143,11 +140,29 @@ export const StallShape: RecordShape = { kind: 'record', name: 'Stall', tag: tru
 
 export const ProceedShape: RecordShape = { kind: 'record', name: 'Proceed', tag: true, fields: [] }
 
-export const PerishShape: RecordShape = { kind: 'record', name: 'Perish', tag: true, fields: [] }
+export const DaemonDiesShape: RecordShape = {
+  kind: 'record',
+  name: 'Perish',
+  source: 'DaemonDies',
+  tag: true,
+  fields: [],
+}
 
-export const MeddleShape: RecordShape = { kind: 'record', name: 'Meddle', tag: true, fields: [] }
+export const ForeignFeedShape: RecordShape = {
+  kind: 'record',
+  name: 'Meddle',
+  source: 'ForeignFeed',
+  tag: true,
+  fields: [],
+}
 
-export const CondemnShape: RecordShape = { kind: 'record', name: 'Condemn', tag: true, fields: [] }
+export const FenceSelfShape: RecordShape = {
+  kind: 'record',
+  name: 'Condemn',
+  source: 'FenceSelf',
+  tag: true,
+  fields: [],
+}
 
 export const DepartShape: RecordShape = {
   kind: 'record',
@@ -156,12 +171,18 @@ export const DepartShape: RecordShape = {
   fields: [{ name: 'vacant', shape: { kind: 'bool' } }],
 }
 
-export const BittenShape: RecordShape = { kind: 'record', name: 'Bitten', tag: true, fields: [] }
+export const WatchdogFiredShape: RecordShape = {
+  kind: 'record',
+  name: 'Bitten',
+  source: 'WatchdogFired',
+  tag: true,
+  fields: [],
+}
 
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
-const Ticks$ = maker<CibWord>('kind', 'now')
-const CastWord$ = maker<CastWord>('kind', 'payload')
-const AwaitsReset$ = maker<CibWord>('kind', 'ring', 'node', 'time')
+const ClockTick$ = maker<ControllerMessage>('kind', 'now')
+const MulticastMessage$ = maker<MulticastMessage>('kind', 'payload')
+const ResetWaitRequest$ = maker<ControllerMessage>('kind', 'ring', 'node', 'time')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const AwaitReset$ = maker<AwaitReset>('kind', 'node')
@@ -170,7 +191,7 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
-const Report$ = maker<Report>(
+const MemberStatus$ = maker<MemberStatus>(
   'quorate',
   'fresh',
   'departed',
@@ -183,14 +204,13 @@ const Report$ = maker<Report>(
   'absences',
   'seen',
 )
-const Brings$ = maker<CibWord>('kind', 'ring', 'report')
+const StateReport$ = maker<ControllerMessage>('kind', 'ring', 'report')
 const bite$ = maker<Named>('kind')
 const boot$ = maker<Named>('kind')
 const WatchdogArmed$ = maker<WatchdogArmed>('kind')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
-const Bitten$ = maker<Bitten>('kind')
+const WatchdogFired$ = maker<WatchdogFired>('kind')
 
-/** spec/cluster/models/watchdog.mu:28 */
 export function withTimeout(all: SortedSet<NodeId>, ms: number): Cluster {
   return Cluster$({
     source: '',
@@ -261,39 +281,36 @@ function reactOfWatchdogPeers(name: string): Reaction<WatchdogPeersWork> {
     .with('Deafen', () => x => onDeafen(x))
     .with('NewView', () => (x, { body }) => onNewView(x, body as NewView))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
-    .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
+    .with('GotWord', () => (x, { body }) => onDeliverMessage(x, body as DeliverMessage))
     .with('SelfFencing', () => (x, { body }) => onSelfFencing(x, body as SelfFencing))
     .with('Depart', () => (x, { body }) => onDepart(x, body as Depart))
-    .with('Condemn', () => x => onCondemn(x))
+    .with('Condemn', () => x => onFenceSelf(x))
     .with('ResetOver', () => (x, { body }) => onResetOver(x, body as ResetOver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/watchdog.mu:58 */
 function onDeafen(x: WatchdogPeersWork): void {
   const { state } = x
   state.deaf = x.wrote(5, true)
 }
 
-/**
- * The world does not number its views, so the members agree on a number first.
- * (spec/cluster/models/watchdog.mu:61)
- */
+/** The world does not number its views, so the members agree on a number first. */
 function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
   const { state } = x
   if (!x.asked(6, !state.deaf)) return x.refuse(6) // it stays on its ring
   state.view = x.wrote(7, members)
   state.reported = x.wrote(8, emptySet<NodeId>())
-  x.emit(CastWord$({ kind: 'CastWord', payload: Ticks$({ kind: 'Ticks', now: int(state.seq + 1, '65:51') }) }))
+  x.emit(MulticastMessage$({
+    kind: 'CastWord',
+    payload: ClockTick$({ kind: 'Ticks', now: int(state.seq + 1, '65:51') }),
+  }))
 }
 
-/** spec/cluster/models/watchdog.mu:94 */
 function onAnnounce(x: WatchdogPeersWork, { word: msg }: Announce): void {
-  x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
+  x.emit(MulticastMessage$({ kind: 'CastWord', payload: msg }))
 }
 
-/** spec/cluster/models/watchdog.mu:95 */
-function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): void {
+function onDeliverMessage(x: WatchdogPeersWork, { payload, from: from2 }: DeliverMessage): void {
   const { config, self, state } = x
   if (!x.asked(9, !state.deaf || from2 === self)) return x.refuse(9) // the sender is not in this node's ring
   if (payload.kind === 'Ticks') {
@@ -303,7 +320,7 @@ function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): voi
     const { ring, node, time } = payload
     x.emit(Announced$({
       kind: 'Announced',
-      word: AwaitsReset$({
+      word: ResetWaitRequest$({
         kind: 'AwaitsReset',
         ring,
         node,
@@ -321,7 +338,6 @@ function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): voi
   }
 }
 
-/** spec/cluster/models/watchdog.mu:110 */
 function onSelfFencing(x: WatchdogPeersWork, { nodes }: SelfFencing): void {
   const { self, state } = x
   if (x.asked(13, has(nodes, 1) && self !== 1 && self === max(state.view, '111:45'))) {
@@ -329,23 +345,19 @@ function onSelfFencing(x: WatchdogPeersWork, { nodes }: SelfFencing): void {
   }
 }
 
-/** spec/cluster/models/watchdog.mu:113 */
 function onDepart(x: WatchdogPeersWork, { vacant }: Depart): void {
   x.emit(Departing$({ kind: 'Departing', vacant }))
 }
 
-/** spec/cluster/models/watchdog.mu:114 */
-function onCondemn(x: WatchdogPeersWork): void {
+function onFenceSelf(x: WatchdogPeersWork): void {
   x.emit(AwaitReset$({ kind: 'AwaitReset', node: 1 }))
 }
 
-/** spec/cluster/models/watchdog.mu:115 */
 function onResetOver(x: WatchdogPeersWork, { done: done2 }: ResetOver): void {
   const { state } = x
   state.believes = x.wrote(14, done2)
 }
 
-/** spec/cluster/models/watchdog.mu:67 */
 function propose(x: WatchdogPeersWork, number2: number): void {
   const { state } = x
   state.proposals = x.wrote(0, append(state.proposals, number2))
@@ -355,7 +367,6 @@ function propose(x: WatchdogPeersWork, number2: number): void {
   install(x, Ring$({ rep: min(state.view, '72:23'), seq: state.seq }), state.view)
 }
 
-/** spec/cluster/models/watchdog.mu:74 */
 function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): void {
   const { config, state } = x
   state.seen = x.wrote(
@@ -372,7 +383,7 @@ function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): 
     cluster: withTimeout(config.all, config.timeout),
     changed: emptySet<string>(),
   }))
-  const report = Report$({
+  const report = MemberStatus$({
     quorate: true,
     fresh: false,
     departed: false,
@@ -385,7 +396,7 @@ function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): 
     absences: emptyMap<NodeId, Absence>(),
     seen: dropKeys(state.seen, members),
   })
-  x.emit(CastWord$({ kind: 'CastWord', payload: Brings$({ kind: 'Brings', ring, report }) }))
+  x.emit(MulticastMessage$({ kind: 'CastWord', payload: StateReport$({ kind: 'Brings', ring, report }) }))
 }
 
 const settingsOfWatchdogPeers: Settings<WatchdogPeersConfig> = {
@@ -436,16 +447,16 @@ const rulesOfWatchdogPeers: Rules<WatchdogPeersConfig, WatchdogPeersState> = {
   draft: (before, write) => produce<WatchdogPeersState, Open<WatchdogPeersState>>(before, write),
 }
 
-/** Stands in for the ring, the controller and the fencer. (spec/cluster/models/watchdog.mu:40) */
+/** Stands in for the ring, the controller and the fencer. */
 export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
-  hears: Deafen | NewView | Announce | GotWord | SelfFencing | Depart | Condemn | ResetOver,
-  emits: Regular | SyncDone | Synchronized | CastWord | Announced | Serving | AwaitReset | Departing,
+  hears: Deafen | NewView | Announce | DeliverMessage | SelfFencing | Depart | FenceSelf | ResetOver,
+  emits: Regular | SyncDone | Synchronized | MulticastMessage | Announced | Serving | AwaitReset | Departing,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'WatchdogPeers',
   module: 'cluster/models/watchdog',
-  hash: '28e318d96292625150c1df61ea567a381e7f0904f54be06d43e9929789f26df5',
+  hash: $hashes['cluster/models/watchdog.WatchdogPeers'],
   config: settingsOfWatchdogPeers.fields,
   phases: [],
   state: rulesOfWatchdogPeers.state,
@@ -455,10 +466,10 @@ export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
     DeafenShape,
     NewViewShape,
     AnnounceShape,
-    GotWordShape,
+    DeliverMessageShape,
     SelfFencingShape,
     DepartShape,
-    CondemnShape,
+    FenceSelfShape,
     ResetOverShape,
   ],
   sends: [],
@@ -466,7 +477,7 @@ export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
     RegularShape,
     SyncDoneShape,
     SynchronizedShape,
-    CastWordShape,
+    MulticastMessageShape,
     AnnouncedShape,
     ServingShape,
     AwaitResetShape,
@@ -526,18 +537,16 @@ function reactOfWatchdogChip(name: string, phase: WatchdogChipPhase): Reaction<W
     .with('DisarmWatchdog', () => x => onDisarmWatchdog(x))
     .with('Stall', () => x => onStall(x))
     .with('Proceed', () => x => onProceed(x))
-    .with('Perish', () => x => onPerish(x))
-    .with('Meddle', () => x => onMeddle(x))
+    .with('Perish', () => x => onDaemonDies(x))
+    .with('Meddle', () => x => onForeignFeed(x))
     .with('bite', () => x => onBite(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/watchdog.mu:128 */
 function onStart(x: WatchdogChipWork): void {
   x.arm(boot, 1000)
 }
 
-/** spec/cluster/models/watchdog.mu:134 */
 function onArmWatchdog(x: WatchdogChipWork): void {
   const { config, state } = x
   if (!x.asked(1, state.phase === 'Writing')) return x.refuse(1) // the daemon does not run
@@ -545,7 +554,6 @@ function onArmWatchdog(x: WatchdogChipWork): void {
   x.emit(WatchdogArmed$({ kind: 'WatchdogArmed' }))
 }
 
-/** spec/cluster/models/watchdog.mu:139 */
 function onFeedWatchdog(x: WatchdogChipWork): void {
   const { state } = x
   if (x.asked(2, state.phase === 'Writing')) {
@@ -556,12 +564,10 @@ function onFeedWatchdog(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/cluster/models/watchdog.mu:143 */
 function onDisarmWatchdog(x: WatchdogChipWork): void {
   x.cancel(bite)
 }
 
-/** spec/cluster/models/watchdog.mu:144 */
 function onStall(x: WatchdogChipWork): void {
   const { state } = x
   if (x.asked(5, state.phase === 'Writing')) {
@@ -569,7 +575,6 @@ function onStall(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/cluster/models/watchdog.mu:147 */
 function onProceed(x: WatchdogChipWork): void {
   const { state } = x
   if (!x.asked(7, state.phase === 'Stalled')) return x.refuse(7) // no write is waiting
@@ -577,8 +582,7 @@ function onProceed(x: WatchdogChipWork): void {
   feed(x)
 }
 
-/** spec/cluster/models/watchdog.mu:152 */
-function onPerish(x: WatchdogChipWork): void {
+function onDaemonDies(x: WatchdogChipWork): void {
   const { config } = x
   x.become(9, 'Closed')
   if (x.asked(10, config.magicClose)) {
@@ -588,19 +592,16 @@ function onPerish(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/cluster/models/watchdog.mu:156 */
-function onMeddle(x: WatchdogChipWork): void {
+function onForeignFeed(x: WatchdogChipWork): void {
   feed(x)
 }
 
-/** spec/cluster/models/watchdog.mu:157 */
 function onBite(x: WatchdogChipWork): void {
   const { self } = x
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: self }))
-  x.emit(Bitten$({ kind: 'Bitten' }))
+  x.emit(WatchdogFired$({ kind: 'Bitten' }))
 }
 
-/** spec/cluster/models/watchdog.mu:131 */
 function feed(x: WatchdogChipWork): void {
   const { config, state } = x
   if (x.asked(0, has(state.armed, bite))) {
@@ -640,16 +641,16 @@ const rulesOfWatchdogChip: Rules<WatchdogChipConfig, WatchdogChipState> = {
   draft: (before, write) => produce<WatchdogChipState, Open<WatchdogChipState>>(before, write),
 }
 
-/** Simulates the watchdog device and its Linux driver. (spec/cluster/models/watchdog.mu:119) */
+/** Simulates the watchdog device and its Linux driver. */
 export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
-  hears: ArmWatchdog | FeedWatchdog | DisarmWatchdog | Stall | Proceed | Perish | Meddle,
-  emits: WatchdogArmed | PoweredOff | Bitten,
+  hears: ArmWatchdog | FeedWatchdog | DisarmWatchdog | Stall | Proceed | DaemonDies | ForeignFeed,
+  emits: WatchdogArmed | PoweredOff | WatchdogFired,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'WatchdogChip',
   module: 'cluster/models/watchdog',
-  hash: 'c2300605f1cfe8cec913ba403b540be3cb44e4ecf480643ee5699489156708e1',
+  hash: $hashes['cluster/models/watchdog.WatchdogChip'],
   config: settingsOfWatchdogChip.fields,
   phases: ['Writing', 'Stalling', 'Stalled', 'Closed'],
   state: rulesOfWatchdogChip.state,
@@ -658,9 +659,17 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
     { kind: 'record', name: 'boot', tag: true, fields: [] },
   ],
   receives: [],
-  hears: [ArmWatchdogShape, FeedWatchdogShape, DisarmWatchdogShape, StallShape, ProceedShape, PerishShape, MeddleShape],
+  hears: [
+    ArmWatchdogShape,
+    FeedWatchdogShape,
+    DisarmWatchdogShape,
+    StallShape,
+    ProceedShape,
+    DaemonDiesShape,
+    ForeignFeedShape,
+  ],
   sends: [],
-  emits: [WatchdogArmedShape, PoweredOffShape, BittenShape],
+  emits: [WatchdogArmedShape, PoweredOffShape, WatchdogFiredShape],
   sites: sitesOfWatchdogChip,
   rules: rulesOfWatchdogChip,
   configure: (self, given) => configure(settingsOfWatchdogChip, self, given),
@@ -668,3 +677,17 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   step: (context, state, input, watch) => takeStep(rulesOfWatchdogChip, context, state, input, watch),
   quick: quickStep(rulesOfWatchdogChip, copyOfWatchdogChip),
 }
+
+// The serialised names, for programs that import them.
+export type CastWord = MulticastMessage
+export const CastWordShape = MulticastMessageShape
+export type GotWord = DeliverMessage
+export const GotWordShape = DeliverMessageShape
+export type Perish = DaemonDies
+export const PerishShape = DaemonDiesShape
+export type Meddle = ForeignFeed
+export const MeddleShape = ForeignFeedShape
+export type Condemn = FenceSelf
+export const CondemnShape = FenceSelfShape
+export type Bitten = WatchdogFired
+export const BittenShape = WatchdogFiredShape

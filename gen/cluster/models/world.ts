@@ -26,33 +26,33 @@ import {
   type TrueRole,
 } from '../../cluster/disruptions.ts'
 import {
-  type Answer,
-  AnswerShape,
-  type Ask,
-  AskShape,
+  type AgentExited,
+  AgentExitedShape,
   type Cluster,
+  type ClusterRequest,
   ClusterShape,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
   type Inherited,
   InheritedShape,
-  type Order,
   type ParametersCompared,
   ParametersComparedShape,
   type Planned,
   PlannedShape,
   type Reconfigured,
   ReconfiguredShape,
-  type Run,
-  RunShape,
+  type RequestAnswered,
+  RequestAnsweredShape,
+  type RunAgent,
+  RunAgentShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { type Booted, BootedShape, type Kill, KillShape } from '../../cluster/models/abstract-ring.ts'
 import { cluster, redefined, unmanaged, withOption } from '../../cluster/models/cibs.ts'
-import { type Ending, type Instance, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { type AgentResult, type Instance, type Job, JobShape } from '../../cluster/outcomes.ts'
 import {
   type Activated,
   ActivatedShape,
@@ -62,7 +62,7 @@ import {
   QuorumsIntersectShape,
   type Role,
 } from '../../cluster/properties.ts'
-import { type Enquire, EnquireShape } from '../../cluster/remote-messages.ts'
+import { type RequestState, RequestStateShape } from '../../cluster/remote-messages.ts'
 import {
   type CibLoaded,
   CibLoadedShape,
@@ -78,6 +78,7 @@ import {
   SaveCommitStateShape,
 } from '../../cluster/replication/commits.ts'
 import { type CommitState, CommitStateShape, type Revision } from '../../cluster/revisions.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   exitError,
   exitNotConfigured,
@@ -107,28 +108,23 @@ const { int, itemAt } = partialOps(file)
 /**
  * Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
  * dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
- * the operation in flight fails now. (spec/cluster/models/world.mu:29)
+ * the operation in flight fails now.
  */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/cluster/models/world.mu:30 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/cluster/models/world.mu:31 */
 export type Recover = Rec & { readonly kind: 'Recover' }
 
-/** spec/cluster/models/world.mu:32 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/cluster/models/world.mu:33 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
  * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off. `FenceFirst` fences node 1.
- * (spec/cluster/models/world.mu:37)
  */
-export type Wish =
+export type OperatorRequest =
   | 'Replace'
   | 'Redefine'
   | 'RedefineInMaintenance'
@@ -145,11 +141,10 @@ export type Wish =
   | 'Revoke'
   | 'FenceFirst'
 
-/** spec/cluster/models/world.mu:53 */
-export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
+export type Command = Rec & { readonly kind: 'Command'; readonly wish: OperatorRequest }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:292) */
-export type Twice = Rec & { readonly kind: 'Twice' }
+/** Two operations of one resource are running at once. */
+export type OperationsOverlap = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
   kind: 'record',
@@ -166,9 +161,10 @@ export const FailShape: RecordShape = { kind: 'record', name: 'Fail', tag: true,
 
 export const BreakShape: RecordShape = { kind: 'record', name: 'Break', tag: true, fields: [] }
 
-export const WishShape: EnumShape = {
+export const OperatorRequestShape: EnumShape = {
   kind: 'enum',
   name: 'Wish',
+  source: 'OperatorRequest',
   cases: [
     { name: 'Replace', fields: [] },
     { name: 'Redefine', fields: [] },
@@ -192,10 +188,16 @@ export const CommandShape: RecordShape = {
   kind: 'record',
   name: 'Command',
   tag: true,
-  fields: [{ name: 'wish', shape: WishShape }],
+  fields: [{ name: 'wish', shape: OperatorRequestShape }],
 }
 
-export const TwiceShape: RecordShape = { kind: 'record', name: 'Twice', tag: true, fields: [] }
+export const OperationsOverlapShape: RecordShape = {
+  kind: 'record',
+  name: 'Twice',
+  source: 'OperationsOverlap',
+  tag: true,
+  fields: [],
+}
 
 const Role$ = maker<Role>('resource', 'promoted')
 const Job$ = maker<Job>(
@@ -216,24 +218,24 @@ const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const Kill$ = maker<Kill>('kind')
 const takes$ = maker<Named>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
-const Twice$ = maker<Twice>('kind')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
+const OperationsOverlap$ = maker<OperationsOverlap>('kind')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
 const Condition$ = maker<Condition>('role', 'hasFailed', 'definition')
 const Instance$ = maker<Instance>('name', 'number')
 const ConditionChanged$ = maker<ConditionChanged>('kind', 'machine', 'instance', 'condition')
 const Deactivated$ = maker<Deactivated>('kind', 'role')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const SetStandby$ = maker<Order>('kind', 'node', 'on')
-const Retire$ = maker<Order>('kind')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const SetStandby$ = maker<ClusterRequest>('kind', 'node', 'on')
+const RequestShutdown$ = maker<ClusterRequest>('kind')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
-const CleanUp$ = maker<Order>('kind', 'cleanup')
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
-const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
-const Fence$ = maker<Order>('kind', 'node', 'action')
+const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
+const LeaseTicket$ = maker<ClusterRequest>('kind', 'ticket', 'validFor', 'standby')
+const Fence$ = maker<ClusterRequest>('kind', 'node', 'action')
 
 export const web: Role = Role$({ resource: 'web', promoted: false })
 
@@ -252,7 +254,7 @@ export const probe: Job = Job$({
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:287) */
+/** The label of the parameters of `web` in a CIB. */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -307,7 +309,6 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:62 */
 function onStart(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
@@ -317,20 +318,17 @@ function onStart(x: FragileDiskWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:66 */
 function onSaveCommitState(x: FragileDiskWork, { commit }: SaveCommitState): void {
   const { state } = x
   state.latestCommit = x.wrote(0, commit)
 }
 
-/** spec/cluster/models/world.mu:67 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(1, state.latest)
   state.latest = x.wrote(2, stored)
 }
 
-/** spec/cluster/models/world.mu:71 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(3, blank ? null : state.previous)
@@ -362,7 +360,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:56) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCommitState | SaveCib | LoseDisk,
   emits: CibLoaded | CommitStateLoaded | QuorumsIntersect | Kill,
@@ -371,7 +369,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '9776bf033799fe31d93f7312b807ab91d4bf04296278022921d0fcf1026db10b',
+  hash: $hashes['cluster/models/world.FragileDisk'],
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -481,10 +479,10 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .with('Booted', () => (x, { body }) => onBooted(x, body as Booted))
     .with('start', () => x => onStartOfTrials(x))
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
-    .with('Enquire', () => (x, { body }) => onEnquire(x, body as Enquire))
+    .with('Enquire', () => (x, { body }) => onRequestState(x, body as RequestState))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('takes', () => x => onTakes(x))
     .with('Break', () => x => onBreak(x))
@@ -494,7 +492,6 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:140 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(17, boots !== state.boot)) return x.refuse(17) // only the daemon has restarted
@@ -509,7 +506,6 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, taskPromote)
 }
 
-/** spec/cluster/models/world.mu:152 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(25, state.active)) {
@@ -517,24 +513,22 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:155 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(26, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:156 */
-function onRun(x: TrialsWork, { job }: Run): void {
+function onRunAgent(x: TrialsWork, { job }: RunAgent): void {
   const { config, state } = x
   if (x.asked(27, job.name === 'address')) {
     runAddress(x, job)
     return
   }
   if (x.asked(28, job.name !== 'web' && job.task !== taskStart)) {
-    x.emit(Ended$({
+    x.emit(AgentExited$({
       kind: 'Ended',
       job,
-      ending: Ending$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
+      ending: AgentResult$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
     }))
   }
   if (!x.asked(29, job.name === 'web')) return x.refuse(29) // it is stuck
@@ -545,13 +539,13 @@ function onRun(x: TrialsWork, { job }: Run): void {
     if (x.asked(30, other.interval > 0 && among<string>(job.task, taskStop, taskDemote) && config.prompt)) {
       finish(x)
     } else if (x.asked(31, other.interval > 0 && job.task === taskStop)) {
-      x.emit(Ended$({
+      x.emit(AgentExited$({
         kind: 'Ended',
         job: other,
-        ending: Ending$({ status: statusCancelled, code: exitError, at: 0, reason: '' }),
+        ending: AgentResult$({ status: statusCancelled, code: exitError, at: 0, reason: '' }),
       }))
     } else {
-      x.emit(Twice$({ kind: 'Twice' }))
+      x.emit(OperationsOverlap$({ kind: 'Twice' }))
     }
   }
   state.doing = x.wrote(32, job)
@@ -565,26 +559,23 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:205 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(38, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:206 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(39, labelIn(cluster))
 }
 
-/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:208) */
-function onEnquire(x: TrialsWork, { defined }: Enquire): void {
+/** A satellite has no CIB. Its models change the parameters at most once. */
+function onRequestState(x: TrialsWork, { defined }: RequestState): void {
   const { state } = x
   state.configured = x.wrote(40, size(defined) === 0 ? '' : 'a')
   state.planned = x.wrote(41, state.configured)
 }
 
-/** spec/cluster/models/world.mu:214 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -594,12 +585,10 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:220 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:221 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(42, state.doing !== null)) return x.refuse(42) // it does nothing
@@ -607,13 +596,11 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:269 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(44, true)
 }
 
-/** spec/cluster/models/world.mu:270 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(45, state.active)) return x.refuse(45) // it does not run
@@ -623,7 +610,6 @@ function onDie(x: TrialsWork): void {
   reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:277 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(48, state.died)) return x.refuse(48) // it has not died, or the cluster has recovered it
@@ -633,7 +619,6 @@ function onRecover(x: TrialsWork): void {
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:183 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, taskStart, taskStop))) {
@@ -646,10 +631,10 @@ function runAddress(x: TrialsWork, job: Job): void {
       condition,
     }))
   }
-  x.emit(Ended$({
+  x.emit(AgentExited$({
     kind: 'Ended',
     job,
-    ending: Ending$({
+    ending: AgentResult$({
       status: statusDone,
       code: state.address || job.task !== taskMonitor ? exitOk : exitNotRunning,
       at: 0,
@@ -658,7 +643,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:199) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -672,7 +657,6 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:226 */
 function finish(x: TrialsWork): void {
   const { config, self, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
@@ -696,10 +680,10 @@ function finish(x: TrialsWork): void {
     }
     const found: number = state.promoted ? exitPromoted : state.active ? exitOk : exitNotRunning
     const code: number = refuses ? exitNotConfigured : failing ? exitError : job.task === taskMonitor ? found : exitOk
-    x.emit(Ended$({
+    x.emit(AgentExited$({
       kind: 'Ended',
       job,
-      ending: Ending$({
+      ending: AgentResult$({
         status: statusDone,
         code,
         at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '253:13'),
@@ -709,7 +693,6 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:257 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   matched: {
@@ -747,7 +730,7 @@ function act(x: TrialsWork, task: string): void {
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:213) */
+/** Whether `web` runs with other parameters than the CIB has. */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -854,26 +837,26 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /**
  * Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
- * resource never ends. (spec/cluster/models/world.mu:96)
+ * resource never ends.
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
-  hears: Booted | Planned | Run | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
-  emits: ConditionChanged | Ended | Activated | Deactivated | Inherited | Twice | ParametersCompared,
-  messages: Enquire,
+  hears: Booted | Planned | RunAgent | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
+  emits: ConditionChanged | AgentExited | Activated | Deactivated | Inherited | OperationsOverlap | ParametersCompared,
+  messages: RequestState,
 }> = {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '546db4bf8d8a34c82dc0c351971d57033c799efc4bcf287b836c35f8ebfe3b05',
+  hash: $hashes['cluster/models/world.Trials'],
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [] }],
-  receives: [EnquireShape],
+  receives: [RequestStateShape],
   hears: [
     BootedShape,
     PlannedShape,
-    RunShape,
+    RunAgentShape,
     SynchronizedShape,
     ReconfiguredShape,
     CompareParametersShape,
@@ -885,11 +868,11 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   sends: [],
   emits: [
     ConditionChangedShape,
-    EndedShape,
+    AgentExitedShape,
     ActivatedShape,
     DeactivatedShape,
     InheritedShape,
-    TwiceShape,
+    OperationsOverlapShape,
     ParametersComparedShape,
   ],
   sites: sitesOfTrials,
@@ -905,8 +888,8 @@ export interface ConsoleConfig {
 }
 
 export interface ConsoleState {
-  readonly acknowledged: SortedSet<Wish>
-  readonly wishes: List<Wish>
+  readonly acknowledged: SortedSet<OperatorRequest>
+  readonly wishes: List<OperatorRequest>
   readonly armed: SortedSet<Named>
 }
 
@@ -917,8 +900,8 @@ type ConsoleWork = Work<ConsoleConfig, ConsoleState>
 /** The state before `start`. */
 function freshOfConsole(): ConsoleState {
   return {
-    acknowledged: emptySet<Wish>(),
-    wishes: List.of<Wish>(),
+    acknowledged: emptySet<OperatorRequest>(),
+    wishes: List.of<OperatorRequest>(),
     armed: emptySet(),
   }
 }
@@ -937,11 +920,10 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
   return match<string, Reaction<ConsoleWork>>(name)
     .with('start', () => () => {})
     .with('Command', () => (x, { body }) => onCommand(x, body as Command))
-    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('Answer', () => (x, { body }) => onRequestAnswered(x, body as RequestAnswered))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:305 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -949,13 +931,13 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   if (wish === 'Replace') {
     replace(x, alter(config.base, { source: self === 1 ? 'first' : 'second' }))
   } else if (wish === 'Redefine') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: Configure$({ kind: 'Configure', cluster: relabelled(x), changed: setOf<string>(['web']) }),
     }))
   } else if (wish === 'RedefineInMaintenance') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: Configure$({
@@ -965,7 +947,7 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
       }),
     }))
   } else if (wish === 'Restore') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: Configure$({ kind: 'Configure', cluster: config.base, changed: setOf<string>(['web']) }),
@@ -979,11 +961,11 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   } else if (wish === 'Resume') {
     replace(x, config.base)
   } else if (wish === 'Standby') {
-    x.emit(Ask$({ kind: 'Ask', id, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
+    x.emit(SubmitRequest$({ kind: 'Ask', id, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
   } else if (wish === 'Shutdown') {
-    x.emit(Ask$({ kind: 'Ask', id, order: Retire$({ kind: 'Retire' }) }))
+    x.emit(SubmitRequest$({ kind: 'Ask', id, order: RequestShutdown$({ kind: 'Retire' }) }))
   } else if (wish === 'Cleanup') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: CleanUp$({
@@ -999,21 +981,21 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
       }),
     }))
   } else if (wish === 'Grant') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: true, standby: false }),
     }))
   } else if (wish === 'Lease') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: LeaseTicket$({ kind: 'LeaseTicket', ticket: 'shop', validFor: 10000, standby: false }),
     }))
   } else if (wish === 'FenceFirst') {
-    x.emit(Ask$({ kind: 'Ask', id, order: Fence$({ kind: 'Fence', node: 1, action: 'reboot' }) }))
+    x.emit(SubmitRequest$({ kind: 'Ask', id, order: Fence$({ kind: 'Fence', node: 1, action: 'reboot' }) }))
   } else {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id,
       order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: false, standby: false }),
@@ -1021,28 +1003,26 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:334 */
-function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
+function onRequestAnswered(x: ConsoleWork, { id, done: done2 }: RequestAnswered): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '335:66'), '335:59')])),
+      union(state.acknowledged, setOf<OperatorRequest>([itemAt(state.wishes, int(id - 1, '335:66'), '335:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:331 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
-  x.emit(Ask$({
+  x.emit(SubmitRequest$({
     kind: 'Ask',
     id: size(state.wishes),
     order: Configure$({ kind: 'Configure', cluster: given2, changed: emptySet<string>() }),
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:330) */
+/** Each change of parameters has its own label. */
 function relabelled({ config, state }: ConsoleReading): Cluster {
   return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '330:53'))
 }
@@ -1065,31 +1045,32 @@ const sitesOfConsole: readonly Site[] = [
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   state: [
-    { name: 'acknowledged', shape: { kind: 'set', of: WishShape }, durable: true },
-    { name: 'wishes', shape: { kind: 'list', of: WishShape }, durable: false },
+    { name: 'acknowledged', shape: { kind: 'set', of: OperatorRequestShape }, durable: true },
+    { name: 'wishes', shape: { kind: 'list', of: OperatorRequestShape }, durable: false },
   ],
   fresh: freshOfConsole,
   react: reactOfConsole,
   draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
 }
 
-/**
- * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:295)
- */
-export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
+/** Submits the operator's requests, and records which of them were acknowledged. */
+export const Console: Machine<ConsoleConfig, ConsoleState, {
+  hears: Command | RequestAnswered,
+  emits: SubmitRequest,
+  messages: never,
+}> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: '625eee07c4e1b68dc6cb35dca8c35847a1aa119634df8487fdd679d9e588ac08',
+  hash: $hashes['cluster/models/world.Console'],
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
   timers: [],
   receives: [],
-  hears: [CommandShape, AnswerShape],
+  hears: [CommandShape, RequestAnsweredShape],
   sends: [],
-  emits: [AskShape],
+  emits: [SubmitRequestShape],
   sites: sitesOfConsole,
   rules: rulesOfConsole,
   configure: (self, given) => configure(settingsOfConsole, self, given),
@@ -1130,12 +1111,11 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
   return match<string, Reaction<ExecutorRulesWork>>(name)
     .with('start', () => () => {})
     .with('QuorumChanged', () => (x, { body, at }) => onQuorumChanged(x, body as QuorumChanged, at))
-    .with('Run', () => (x, { body, at }) => onRunOfExecutorRules(x, body as Run, at))
-    .with('Twice', () => (x, { at }) => onTwice(x, at))
+    .with('Run', () => (x, { body, at }) => onRunAgentOfExecutorRules(x, body as RunAgent, at))
+    .with('Twice', () => (x, { at }) => onOperationsOverlap(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:346 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1144,14 +1124,12 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:349 */
-function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
+function onRunAgentOfExecutorRules(x: ExecutorRulesWork, { job }: RunAgent, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== taskStart || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:350 */
-function onTwice(x: ExecutorRulesWork, node: NodeId): void {
+function onOperationsOverlap(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
 
@@ -1176,18 +1154,17 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:342 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '4eda96a2781fd6fea276abf89dccb5138f89b6560cf2317740e12668ee5fb87e',
+  hash: $hashes['cluster/models/world.ExecutorRules'],
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,
   timers: [],
   receives: [],
-  hears: [QuorumChangedShape, RunShape, TwiceShape],
+  hears: [QuorumChangedShape, RunAgentShape, OperationsOverlapShape],
   sends: [],
   emits: [],
   sites: sitesOfExecutorRules,
@@ -1197,3 +1174,9 @@ export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   step: (context, state, input, watch) => takeStep(rulesOfExecutorRules, context, state, input, watch),
   quick: quickStep(rulesOfExecutorRules, copyOfExecutorRules),
 }
+
+// The serialised names, for programs that import them.
+export type Wish = OperatorRequest
+export const WishShape = OperatorRequestShape
+export type Twice = OperationsOverlap
+export const TwiceShape = OperationsOverlapShape

@@ -34,11 +34,10 @@ const { itemAt, valueAt } = partialOps(file)
 
 const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
-const Places$ = maker<Constraint>('kind', '_1')
+const RscLocation$ = maker<Constraint>('kind', '_1')
 
 /**
  * Bans a role of the resource with CIB entry `e` from a host. `reason` appears in explanations as the constraint's id.
- * (spec/cluster/planner/bans.mu:12)
  */
 export function addBan(cib: Cib, e: number, role: number, host: number, reason: string): Cib {
   let cib2: Cib = cib
@@ -54,7 +53,7 @@ export function addBan(cib: Cib, e: number, role: number, host: number, reason: 
     discovery: 'always',
   })
   cib2 = alter(cib2, {
-    constraints: concat(List.of<Constraint>(Places$({ kind: 'Places', _1: ban })), cib2.constraints),
+    constraints: concat(List.of<Constraint>(RscLocation$({ kind: 'Places', _1: ban })), cib2.constraints),
   })
   return cib2
 }
@@ -62,7 +61,6 @@ export function addBan(cib: Cib, e: number, role: number, host: number, reason: 
 /**
  * Keeps the resources of a partition without quorum off its newcomers, unless they run there. The quorate partition may know such a node
  * as down, and would start the resources after it has fenced only the others. `FrozenNewcomer` (cluster/models/gate) checks that.
- * (spec/cluster/planner/bans.mu:29)
  */
 export function withNewcomersBanned(cib: Cib, hosts: SortedMap<NodeId, number>, memory: GateMemory): Cib {
   let cib2: Cib = cib

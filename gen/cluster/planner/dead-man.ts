@@ -27,8 +27,8 @@ import { type Step, hostOf, taskOf, withPredecessors, withSuccessors } from '../
 import { mayHave, underDeadman } from '../../cluster/ticket-loss.ts'
 import type { Cib, Constraint, NodeEntry } from '../../policy/cib.ts'
 import { taskNotify, taskStop } from '../../policy/ocf.ts'
-import { type Work_, promoted } from '../../policy/state.ts'
-import type { Block, Rule, Value } from '../../policy/values.ts'
+import { type SchedulerState, promoted } from '../../policy/state.ts'
+import type { NameValueSet, Rule, Value } from '../../policy/values.ts'
 
 /**
  * Stops the resources of a lost ticket if the fencing that `loss-policy=fence` demands does not happen.
@@ -44,10 +44,9 @@ const file = 'spec/cluster/planner/dead-man.mu'
 const { int, itemAt, max, replaceAt } = partialOps(file)
 
 const Known$ = maker<Rule>('kind', 'holds')
-const Block$ = maker<Block>('rule', 'values')
-const Needs$ = maker<Constraint>('kind', '_1')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
+const RscTicket$ = maker<Constraint>('kind', '_1')
 
-/** spec/cluster/planner/dead-man.mu:19 */
 export function fencingSteps(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return keepPairs(
     steps,
@@ -57,9 +56,8 @@ export function fencingSteps(steps: SortedMap<number, Step>): SortedMap<number, 
 
 /**
  * Whether an online node may have such resources, and its fencing is not in `steps` or may wait for one that has `failed`.
- * (spec/cluster/planner/dead-man.mu:23)
  */
-export function outlivesTicket(work: Work_, steps: SortedMap<number, Step>, failed: boolean): boolean {
+export function outlivesTicket(work: SchedulerState, steps: SortedMap<number, Step>, failed: boolean): boolean {
   const names = underDeadman(work.cib)
   if (size(names) === 0 || !work.options.fencing) {
     return false
@@ -72,17 +70,14 @@ export function outlivesTicket(work: Work_, steps: SortedMap<number, Step>, fail
   )
 }
 
-/**
- * The scheduler's input for the stops. Where only the promoted role needs the ticket, a demotion is enough.
- * (spec/cluster/planner/dead-man.mu:35)
- */
+/** The scheduler's input for the stops. Where only the promoted role needs the ticket, a demotion is enough. */
 export function withoutFencing(cib: Cib): Cib {
   let cib2: Cib = cib
   const off = booleanValue(false)
   cib2 = alter(cib2, {
     settings: concat(
-      List.of<Block>(
-        Block$({
+      List.of<NameValueSet>(
+        NameValueSet$({
           rule: Known$({ kind: 'Known', holds: true }),
           values: mapOf<string, Value>([['fencing-enabled', off], ['stonith-enabled', off]]),
         }),
@@ -103,7 +98,7 @@ export function withoutFencing(cib: Cib): Cib {
             constraints: replaceAt(
               cib2.constraints,
               i,
-              Needs$({ kind: 'Needs', _1: alter(t, { loss: 'demote' }) }),
+              RscTicket$({ kind: 'Needs', _1: alter(t, { loss: 'demote' }) }),
               '42:7',
             ),
           })
@@ -118,10 +113,7 @@ export function withoutFencing(cib: Cib): Cib {
   return cib2
 }
 
-/**
- * Without fencing, the scheduler would repeat a failed stop that has `on-fail=fence` for ever.
- * (spec/cluster/planner/dead-man.mu:48)
- */
+/** Without fencing, the scheduler would repeat a failed stop that has `on-fail=fence` for ever. */
 export function withoutFailedStops(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return dropKeys(
     steps,
@@ -132,7 +124,6 @@ export function withoutFailedStops(steps: SortedMap<number, Step>, cib: Cib): So
   )
 }
 
-/** spec/cluster/planner/dead-man.mu:51 */
 export function repeatsFailedStop(step: Step, cib: Cib): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -148,12 +139,11 @@ export function repeatsFailedStop(step: Step, cib: Cib): boolean {
   }
 }
 
-/** spec/cluster/planner/dead-man.mu:59 */
 export function hasOperations(steps: SortedMap<number, Step>): boolean {
   return steps.values.some(s => !among<string>(taskOf(s), '', taskNotify))
 }
 
-/** Adds the fencing of the `regular` plan to the `stops`, in its order. (spec/cluster/planner/dead-man.mu:62) */
+/** Adds the fencing of the `regular` plan to the `stops`, in its order. */
 export function withFencingOf(
   stops: SortedMap<number, Step>,
   regular: SortedMap<number, Step>,

@@ -6,9 +6,9 @@ import { List, type Rec, type SortedMap, maker, same } from '../../../src/core/v
 import { isMonitorEntry } from '../../cluster/history-entries.ts'
 import { stopsOn } from '../../cluster/migration.ts'
 import {
-  type Ending,
+  type AgentResult,
   type Job,
-  type Own,
+  type NodeHistory,
   failed,
   historyOf,
   isProbe,
@@ -16,9 +16,9 @@ import {
   withFailuresCleared,
   withoutHistory,
 } from '../../cluster/outcomes.ts'
-import { type Deed, type Step, taskOf } from '../../cluster/steps.ts'
+import { type Step, type StepCommand, taskOf } from '../../cluster/steps.ts'
 import { gateProtocol, repeatedProbeProtocol } from '../../cluster/versions.ts'
-import type { Outcome } from '../../policy/cib.ts'
+import type { OpHistoryEntry } from '../../policy/cib.ts'
 import { taskDemote, taskMigrateFrom, taskNotify } from '../../policy/ocf.ts'
 
 /**
@@ -26,7 +26,6 @@ import { taskDemote, taskMigrateFrom, taskNotify } from '../../policy/ocf.ts'
  * steps run. A change of the membership, the configuration, the tickets or the attributes always causes a new plan.
  */
 
-/** spec/cluster/planner/replanning.mu:11 */
 export type Replan =
   | Rec & { readonly kind: 'ReplanAtOnce'; readonly reason: string }
   | Rec & { readonly kind: 'ReplanAfterActions'; readonly reason: string }
@@ -47,7 +46,7 @@ export const ReplanShape: EnumShape = {
 
 const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
-const Passes$ = maker<Deed>('kind')
+const PseudoAction$ = maker<StepCommand>('kind')
 const ReplanAfterPause$ = maker<Replan>('kind', 'seconds', 'reason')
 
 export const monitorCancelled: Replan = ReplanAfterActions$({
@@ -55,8 +54,8 @@ export const monitorCancelled: Replan = ReplanAfterActions$({
   reason: 'an action has cancelled a monitor that the graph takes for running',
 })
 
-/** For a step that begins. `history` is that of its node until then. (spec/cluster/planner/replanning.mu:20) */
-export function replansAtStep(command: Deed, history: Own): List<Replan> {
+/** For a step that begins. `history` is that of its node until then. */
+export function replansAtStep(command: StepCommand, history: NodeHistory): List<Replan> {
   if (command.kind === 'Forgives') {
     const { name: name2 } = command
     if (!same(withFailuresCleared(history, name2), history)) {
@@ -84,16 +83,13 @@ export function replansAtStep(command: Deed, history: Own): List<Replan> {
   }
 }
 
-/**
- * For the result of an operation on `host`. `history` includes the result, and `left` are the unfinished steps.
- * (spec/cluster/planner/replanning.mu:35)
- */
+/** For the result of an operation on `host`. `history` includes the result, and `left` are the unfinished steps. */
 export function replansAtResult(
   host: number,
   job: Job,
-  ending: Ending,
+  ending: AgentResult,
   planned: boolean,
-  history: Own,
+  history: NodeHistory,
   left: SortedMap<number, Step>,
   protocol: number,
 ): List<Replan> {
@@ -123,20 +119,17 @@ export function replansAtResult(
 
 /**
  * For a result that has dropped the history (see `provesNothing`). The gate takes the resource for unprobed on that node, and would
- * refuse the starts of this plan. (spec/cluster/planner/replanning.mu:62)
+ * refuse the starts of this plan.
  */
-export function replansAtDroppedHistory(job: Job, history: Own, protocol: number): List<Replan> {
+export function replansAtDroppedHistory(job: Job, history: NodeHistory, protocol: number): List<Replan> {
   return protocol >= repeatedProbeProtocol && isProbe(job) && size(outcomesOf(history, job)) === 0
     ? List.of<Replan>(ReplanAtOnce$({ kind: 'ReplanAtOnce', reason: 'a probe with old parameters has proved nothing' }))
     : List.of<Replan>()
 }
 
-/**
- * For an action that the gate refuses. Without other steps, the next plan would be the same.
- * (spec/cluster/planner/replanning.mu:68)
- */
+/** For an action that the gate refuses. Without other steps, the next plan would be the same. */
 export function replansAtRefusal(left: SortedMap<number, Step>): List<Replan> {
-  return left.values.some(s => !same(s.deed, Passes$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)
+  return left.values.some(s => !same(s.deed, PseudoAction$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)
     ? List.of<Replan>(
         ReplanAfterPause$({
           kind: 'ReplanAfterPause',

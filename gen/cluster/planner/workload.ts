@@ -6,10 +6,10 @@ import { List, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import { type Instance, emptyHistory, jobFor, outcome, withUnfencedMark } from '../../cluster/outcomes.ts'
 import { asLost, asOnline } from '../../cluster/peers.ts'
 import { dependencies } from '../../cluster/ticket-loss.ts'
-import type { Cib, History, NodeEntry, Outcome, Promotion, ResourceEntry } from '../../policy/cib.ts'
+import type { Cib, History, NodeEntry, OpHistoryEntry, Promotion, ResourceEntry } from '../../policy/cib.ts'
 import { exitNotRunning, exitOk, statusDone, taskMonitor, taskPromote, taskStart } from '../../policy/ocf.ts'
-import { type Resource, type Work_, promoted } from '../../policy/state.ts'
-import type { Block } from '../../policy/values.ts'
+import { type Resource, type SchedulerState, promoted } from '../../policy/state.ts'
+import type { NameValueSet } from '../../policy/values.ts'
 import { longestStall } from '../../totem/delivery-queue.ts'
 
 /**
@@ -38,28 +38,23 @@ export const stepsPerMillisecond: number = 2000
 
 /**
  * The heartbeats that renew a watchdog's lease wait behind a plan. A plan that fits into the token timeout is always accepted.
- * (spec/cluster/planner/workload.mu:17)
  */
 export function longestPlan(token: number, consensus: number, hasWatchdog: boolean): number {
   return Math.max(token, hasWatchdog ? Math.min(int(token + consensus, '18:38'), longestStall) : longestStall)
 }
 
-/** spec/cluster/planner/workload.mu:20 */
-export function withoutRestraints(sets: List<Block>): List<Block> {
+export function withoutRestraints(sets: List<NameValueSet>): List<NameValueSet> {
   const restraints = setOf<string>(
     ['target-role', 'is-managed', 'maintenance', 'standby', 'maintenance-mode', 'stop-all-resources'],
   )
-  return new List<Block>(
+  return new List<NameValueSet>(
     sets.items.filter(s => !subset(keysOf(s.values), restraints)).map(
       s => alter(s, { values: dropKeys(s.values, restraints) })
     ),
   )
 }
 
-/**
- * All nodes have joined, all tickets are granted, nothing is disabled, and nothing has been probed.
- * (spec/cluster/planner/workload.mu:26)
- */
+/** All nodes have joined, all tickets are granted, nothing is disabled, and nothing has been probed. */
 export function coldStart(cib: Cib): Cib {
   const scores = new List<Promotion>(
     cib.resources.items.filter(r => r.sort === 'Primitive' && isCloned(cib, r.parent)).map(
@@ -80,18 +75,14 @@ export function coldStart(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/planner/workload.mu:44 */
 export function isCloned(cib: Cib, parent: number | null): boolean {
   if (parent !== null) return itemAt(cib.resources, parent, '45:14').sort === 'Clone' ||
     itemAt(cib.resources, parent, '45:51').parent !== null
   return false
 }
 
-/**
- * Everything runs where the scheduler has put it in `work`, and the node with the most resources is lost.
- * (spec/cluster/planner/workload.mu:50)
- */
-export function failover(work: Work_): Cib {
+/** Everything runs where the scheduler has put it in `work`, and the node with the most resources is lost. */
+export function failover(work: SchedulerState): Cib {
   let cib: Cib = work.cib
   const primitives = new List<Resource>(work.resources.items.filter(r => r.sort === 'Primitive'))
   const absent = mapOf<Instance, History>(
@@ -126,12 +117,10 @@ export function failover(work: Work_): Cib {
   return cib
 }
 
-/** spec/cluster/planner/workload.mu:71 */
 export function instanceKey(r: Resource): Instance {
   return Instance$({ name: r.name, number: r.unique ? r.number : null })
 }
 
-/** spec/cluster/planner/workload.mu:73 */
 export function historyAfter(cib: Cib, r: Resource, task: string, code: number): History {
   const entry = itemAt(cib.resources, r.entry, '74:15')
   const blank = History$({
@@ -140,9 +129,11 @@ export function historyAfter(cib: Cib, r: Resource, task: string, code: number):
     class: entry.class,
     provider: entry.provider,
     type: entry.type,
-    outcomes: List.of<Outcome>(),
+    outcomes: List.of<OpHistoryEntry>(),
     changedSinceStart: null,
     cleanedUp: false,
   })
-  return alter(blank, { outcomes: List.of<Outcome>(outcome(jobFor(blank, task, 0), statusDone, code, cib.now, false)) })
+  return alter(blank, {
+    outcomes: List.of<OpHistoryEntry>(outcome(jobFor(blank, task, 0), statusDone, code, cib.now, false)),
+  })
 }

@@ -53,6 +53,7 @@ import {
   type CpgMcast,
   CpgMcastShape,
 } from '../../groups/cpg.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Tick, TickShape } from '../../totem/models/simulated.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
@@ -65,22 +66,18 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/corosync/models/simulated.mu'
 const { int, itemAt, mod, valueAt } = partialOps(file)
 
-/**
- * The client on this node sends its next message, or first joins the group.
- * (spec/corosync/models/simulated.mu:18)
- */
+/** The client on this node sends its next message, or first joins the group. */
 export type Call = Rec & { readonly kind: 'Call' }
 
-/** The client leaves cleanly (`Quit`) or disconnects (`Vanish`). (spec/corosync/models/simulated.mu:20) */
+/** The client leaves cleanly (`Quit`) or disconnects (`Vanish`). */
 export type Quit = Rec & { readonly kind: 'Quit' }
 
-/** spec/corosync/models/simulated.mu:21 */
 export type Vanish = Rec & { readonly kind: 'Vanish' }
 
-/** A receiving node, and the node that it receives from. (spec/corosync/models/simulated.mu:63) */
-export type Ear = Rec & { readonly node: NodeId; readonly of: NodeId }
+/** A receiving node, and the node that it receives from. */
+export type SenderAtReceiver = Rec & { readonly node: NodeId; readonly of: NodeId }
 
-/** Whether a node is quorate, and its membership. (spec/corosync/models/simulated.mu:124) */
+/** Whether a node is quorate, and its membership. */
 export type Verdict = Rec & { readonly quorate: boolean; readonly members: SortedSet<NodeId> }
 
 export const CallShape: RecordShape = { kind: 'record', name: 'Call', tag: true, fields: [] }
@@ -89,9 +86,10 @@ export const QuitShape: RecordShape = { kind: 'record', name: 'Quit', tag: true,
 
 export const VanishShape: RecordShape = { kind: 'record', name: 'Vanish', tag: true, fields: [] }
 
-export const EarShape: RecordShape = {
+export const SenderAtReceiverShape: RecordShape = {
   kind: 'record',
   name: 'Ear',
+  source: 'SenderAtReceiver',
   tag: false,
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'of', shape: { kind: 'node' } }],
 }
@@ -110,7 +108,7 @@ const CpgMcast$ = maker<CpgMcast>('kind', 'client', 'body', 'size')
 const CpgJoin$ = maker<CpgJoin>('kind', 'client', 'group', 'pid')
 const CpgLeave$ = maker<CpgLeave>('kind', 'client')
 const CpgFinalize$ = maker<CpgFinalize>('kind', 'client')
-const Ear$ = maker<Ear>('node', 'of')
+const SenderAtReceiver$ = maker<SenderAtReceiver>('node', 'of')
 const Verdict$ = maker<Verdict>('quorate', 'members')
 
 /** A client sends these messages cyclically, so a receiver knows which one comes next. */
@@ -161,7 +159,6 @@ function reactOfGroupCaller(name: string): Reaction<GroupCallerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:32 */
 function onCall(x: GroupCallerWork): void {
   const { state } = x
   if (x.asked(0, state.here)) {
@@ -178,14 +175,12 @@ function onCall(x: GroupCallerWork): void {
   }
 }
 
-/** spec/corosync/models/simulated.mu:41 */
 function onQuit(x: GroupCallerWork): void {
   const { state } = x
   if (!x.asked(3, state.here)) return x.refuse(3) // it is in no group
   x.emit(CpgLeave$({ kind: 'CpgLeave', client: 1 }))
 }
 
-/** spec/corosync/models/simulated.mu:45 */
 function onVanish(x: GroupCallerWork): void {
   const { state } = x
   if (!x.asked(4, state.here)) return x.refuse(4) // it is in no group
@@ -194,7 +189,6 @@ function onVanish(x: GroupCallerWork): void {
   x.emit(CpgFinalize$({ kind: 'CpgFinalize', client: 1 }))
 }
 
-/** spec/corosync/models/simulated.mu:51 */
 function onCpgAnswer(x: GroupCallerWork, { result }: CpgAnswer): void {
   const { state } = x
   if (x.asked(7, result === 'Ok' && state.here)) {
@@ -205,7 +199,6 @@ function onCpgAnswer(x: GroupCallerWork, { result }: CpgAnswer): void {
   }
 }
 
-/** spec/corosync/models/simulated.mu:55 */
 function onCpgConfchg(x: GroupCallerWork, { members }: CpgConfchg): void {
   const { self, state } = x
   const now = members.items.some(m => m.node === self && m.pid === 7)
@@ -249,7 +242,6 @@ const rulesOfGroupCaller: Rules<GroupCallerConfig, GroupCallerState> = {
   draft: (before, write) => produce<GroupCallerState, Open<GroupCallerState>>(before, write),
 }
 
-/** spec/corosync/models/simulated.mu:26 */
 export const GroupCaller: Machine<GroupCallerConfig, GroupCallerState, {
   hears: Call | Quit | Vanish | CpgAnswer | CpgConfchg,
   emits: CpgMcast | CpgJoin | CpgLeave | CpgFinalize,
@@ -258,7 +250,7 @@ export const GroupCaller: Machine<GroupCallerConfig, GroupCallerState, {
   kind: 'machine',
   name: 'GroupCaller',
   module: 'corosync/models/simulated',
-  hash: 'a18f176cf030d3035dc8a58d1dcf2d18a26918ee983377cda7cdd208dddbcecc',
+  hash: $hashes['corosync/models/simulated.GroupCaller'],
   config: settingsOfGroupCaller.fields,
   phases: [],
   state: rulesOfGroupCaller.state,
@@ -280,7 +272,7 @@ export interface CallsConfig {}
 export interface CallsState {
   readonly views: SortedMap<NodeId, SortedSet<NodeId>>
   /** The index of the next expected message, once one has been received. */
-  readonly next: SortedMap<Ear, number>
+  readonly next: SortedMap<SenderAtReceiver, number>
   /** The nodes that have crashed, or whose client has ever left. */
   readonly quit: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
@@ -294,7 +286,7 @@ type CallsWork = Work<CallsConfig, CallsState>
 function freshOfCalls(): CallsState {
   return {
     views: emptyMap<NodeId, SortedSet<NodeId>>(),
-    next: emptyMap<Ear, number>(),
+    next: emptyMap<SenderAtReceiver, number>(),
     quit: emptySet<NodeId>(),
     armed: emptySet(),
   }
@@ -323,27 +315,23 @@ function reactOfCalls(name: string): Reaction<CallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:75 */
 function onCpgLeave(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(2, union(state.quit, setOf<NodeId>([node])))
 }
 
-/** spec/corosync/models/simulated.mu:76 */
 function onCpgFinalize(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(3, union(state.quit, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/corosync/models/simulated.mu:80 */
 function onCrash(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(4, union(state.quit, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/corosync/models/simulated.mu:89 */
 function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg, node: NodeId): void {
   const { state } = x
   const came = setOf<NodeId>(joined.items.map(j => j.node))
@@ -368,11 +356,10 @@ function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg
   state.next = x.wrote(10, keepPairs(state.next, (e, i) => e.node !== node || has(without(now, came), e.of)))
 }
 
-/** spec/corosync/models/simulated.mu:105 */
 function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: NodeId): void {
   const { state } = x
   x.assert(11, 'member', has(get(state.views, node) ?? emptySet<NodeId>(), from2))
-  const ear = Ear$({ node, of: from2 })
+  const ear = SenderAtReceiver$({ node, of: from2 })
   const heard = new List<number>(
     indices(words).items.filter(i => itemAt(words, i, '108:50') === itemAt(parts, 0, '108:62')),
   )
@@ -387,7 +374,6 @@ function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: No
   )
 }
 
-/** spec/corosync/models/simulated.mu:117 */
 function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -402,7 +388,6 @@ function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
   )
 }
 
-/** spec/corosync/models/simulated.mu:84 */
 function forget(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.views = x.wrote(0, dropKeys(state.views, setOf<NodeId>([node])))
@@ -441,7 +426,7 @@ const rulesOfCalls: Rules<CallsConfig, CallsState> = {
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
       durable: false,
     },
-    { name: 'next', shape: { kind: 'map', key: EarShape, of: { kind: 'int' } }, durable: false },
+    { name: 'next', shape: { kind: 'map', key: SenderAtReceiverShape, of: { kind: 'int' } }, durable: false },
     { name: 'quit', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfCalls,
@@ -449,15 +434,12 @@ const rulesOfCalls: Rules<CallsConfig, CallsState> = {
   draft: (before, write) => produce<CallsState, Open<CallsState>>(before, write),
 }
 
-/**
- * Checks the membership changes and messages that the clients of one group receive.
- * (spec/corosync/models/simulated.mu:66)
- */
+/** Checks the membership changes and messages that the clients of one group receive. */
 export const Calls: Machine<CallsConfig, CallsState> = {
   kind: 'monitor',
   name: 'Calls',
   module: 'corosync/models/simulated',
-  hash: 'b539e680ab42e88958f878efe0ec2e9da6df1bee8c4e5d923e66ab81596d9149',
+  hash: $hashes['corosync/models/simulated.Calls'],
   config: settingsOfCalls.fields,
   phases: [],
   state: rulesOfCalls.state,
@@ -530,13 +512,11 @@ function reactOfVerdicts(name: string): Reaction<VerdictsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:136 */
 function onRegular(x: VerdictsWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, ring))
 }
 
-/** spec/corosync/models/simulated.mu:137 */
 function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   const now = Verdict$({ quorate, members })
@@ -552,7 +532,6 @@ function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, n
   x.assert(4, 'oneQuorate', state.verdicts.values.every(v2 => !(v2.quorate && quorate) || meets(v2.members, members)))
 }
 
-/** spec/corosync/models/simulated.mu:149 */
 function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   for (const part of parts.items) {
@@ -570,7 +549,6 @@ function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId)
   )
 }
 
-/** spec/corosync/models/simulated.mu:156 */
 function onCrashOfVerdicts(x: VerdictsWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -609,13 +587,12 @@ const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
 
 /**
  * The members of a ring agree on quorum, and at most one partition is quorate. Once the network is stable, exactly the majority is.
- * (spec/corosync/models/simulated.mu:127)
  */
 export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {
   kind: 'monitor',
   name: 'Verdicts',
   module: 'corosync/models/simulated',
-  hash: 'c2167209c8b2a6cd5fe43ff70d81d7541801ed5d97248ba9a49e1d0e7eacd169',
+  hash: $hashes['corosync/models/simulated.Verdicts'],
   config: settingsOfVerdicts.fields,
   phases: [],
   state: rulesOfVerdicts.state,
@@ -631,3 +608,7 @@ export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {
   step: (context, state, input, watch) => takeStep(rulesOfVerdicts, context, state, input, watch),
   quick: quickStep(rulesOfVerdicts, copyOfVerdicts),
 }
+
+// The serialised names, for programs that import them.
+export type Ear = SenderAtReceiver
+export const EarShape = SenderAtReceiverShape

@@ -49,6 +49,7 @@ import {
   type CpgMcast,
   CpgMcastShape,
 } from '../../groups/cpg.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -74,19 +75,13 @@ import {
 const file = 'spec/groups/models/cpg.mu'
 const { int, itemAt, min, within } = partialOps(file)
 
-/**
- * The messages between the nodes and the sequencer, which orders the multicasts of each ring.
- * (spec/groups/models/cpg.mu:9)
- */
+/** The messages between the nodes and the sequencer, which orders the multicasts of each ring. */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly payload: Payload }
 
-/** spec/groups/models/cpg.mu:10 */
 export type TooLate = Rec & { readonly kind: 'TooLate'; readonly payload: Payload }
 
-/** spec/groups/models/cpg.mu:11 */
 export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly payload: Payload; readonly from: NodeId }
 
-/** spec/groups/models/cpg.mu:12 */
 export type RingFormed = Rec & {
   readonly kind: 'RingFormed'
   readonly ring: Ring
@@ -96,27 +91,22 @@ export type RingFormed = Rec & {
 
 /**
  * Inputs from the environment: a node is partitioned away, the network heals, the ring forms again, or a client sends a message.
- * (spec/groups/models/cpg.mu:15)
  */
 export type Break = Rec & { readonly kind: 'Break'; readonly alone: NodeId }
 
-/** spec/groups/models/cpg.mu:16 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/groups/models/cpg.mu:17 */
 export type Reform = Rec & { readonly kind: 'Reform' }
 
-/** spec/groups/models/cpg.mu:18 */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** A client of a node. (spec/groups/models/cpg.mu:115) */
-export type Seat = Rec & { readonly node: NodeId; readonly client: number }
+/** A client of a node. */
+export type GroupClient = Rec & { readonly node: NodeId; readonly client: number }
 
-/** spec/groups/models/cpg.mu:116 */
-export type Said = Rec & { readonly from: NodeId; readonly body: string }
+export type ReceivedMessage = Rec & { readonly from: NodeId; readonly body: string }
 
-/** A client, and a node that it observes. (spec/groups/models/cpg.mu:118) */
-export type Sight = Rec & { readonly seat: Seat; readonly node: NodeId }
+/** A client, and a node that it observes. */
+export type Observation = Rec & { readonly seat: GroupClient; readonly node: NodeId }
 
 export const CarryShape: RecordShape = {
   kind: 'record',
@@ -163,25 +153,28 @@ export const ReformShape: RecordShape = { kind: 'record', name: 'Reform', tag: t
 
 export const SpeakShape: RecordShape = { kind: 'record', name: 'Speak', tag: true, fields: [] }
 
-export const SeatShape: RecordShape = {
+export const GroupClientShape: RecordShape = {
   kind: 'record',
   name: 'Seat',
+  source: 'GroupClient',
   tag: false,
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'client', shape: { kind: 'int' } }],
 }
 
-export const SaidShape: RecordShape = {
+export const ReceivedMessageShape: RecordShape = {
   kind: 'record',
   name: 'Said',
+  source: 'ReceivedMessage',
   tag: false,
   fields: [{ name: 'from', shape: { kind: 'node' } }, { name: 'body', shape: { kind: 'text' } }],
 }
 
-export const SightShape: RecordShape = {
+export const ObservationShape: RecordShape = {
   kind: 'record',
   name: 'Sight',
+  source: 'Observation',
   tag: false,
-  fields: [{ name: 'seat', shape: SeatShape }, { name: 'node', shape: { kind: 'node' } }],
+  fields: [{ name: 'seat', shape: GroupClientShape }, { name: 'node', shape: { kind: 'node' } }],
 }
 
 const Client$ = maker<Client>('group', 'pid', 'membership')
@@ -195,11 +188,10 @@ const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
 const CpgMcast$ = maker<CpgMcast>('kind', 'client', 'body', 'size')
 const Address$ = maker<Address>('node', 'pid')
-const Seat$ = maker<Seat>('node', 'client')
-const Sight$ = maker<Sight>('seat', 'node')
-const Said$ = maker<Said>('from', 'body')
+const GroupClient$ = maker<GroupClient>('node', 'client')
+const Observation$ = maker<Observation>('seat', 'node')
+const ReceivedMessage$ = maker<ReceivedMessage>('from', 'body')
 
-/** spec/groups/models/cpg.mu:245 */
 export function joined(): SortedMap<number, Client> {
   return mapOf<number, Client>([[1, Client$({ group: 'g', pid: 7, membership: 'Joined' })]])
 }
@@ -253,13 +245,11 @@ function reactOfGroupSequencer(name: string): Reaction<GroupSequencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:31 */
 function onStart(x: GroupSequencerWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/groups/models/cpg.mu:32 */
 function onBreak(x: GroupSequencerWork, { alone }: Break): void {
   const { config, state } = x
   if (!x.asked(3, size(state.apart) === 0)) return x.refuse(3) // another network change is in progress
@@ -268,7 +258,6 @@ function onBreak(x: GroupSequencerWork, { alone }: Break): void {
   form(x, state.apart)
 }
 
-/** spec/groups/models/cpg.mu:38 */
 function onMend(x: GroupSequencerWork): void {
   const { config, state } = x
   if (!x.asked(5, size(state.apart) !== 0)) return x.refuse(5) // they are together
@@ -276,14 +265,12 @@ function onMend(x: GroupSequencerWork): void {
   form(x, config.all)
 }
 
-/** spec/groups/models/cpg.mu:43 */
 function onReform(x: GroupSequencerWork): void {
   const { config, state } = x
   if (!x.asked(7, size(state.apart) === 0)) return x.refuse(7) // another network change is in progress
   form(x, config.all)
 }
 
-/** spec/groups/models/cpg.mu:59 */
 function onCarry(x: GroupSequencerWork, { ring, payload }: Carry, peer: NodeId): void {
   const { state } = x
   if (x.asked(8, same(get(state.rings, peer), ring))) {
@@ -296,7 +283,6 @@ function onCarry(x: GroupSequencerWork, { ring, payload }: Carry, peer: NodeId):
   }
 }
 
-/** spec/groups/models/cpg.mu:48 */
 function form(x: GroupSequencerWork, view: SortedSet<NodeId>): void {
   const { state } = x
   state.highest = x.wrote(0, int(state.highest + 1, '49:16'))
@@ -351,7 +337,6 @@ const rulesOfGroupSequencer: Rules<GroupSequencerConfig, GroupSequencerState> = 
   draft: (before, write) => produce<GroupSequencerState, Open<GroupSequencerState>>(before, write),
 }
 
-/** spec/groups/models/cpg.mu:20 */
 export const GroupSequencer: Machine<GroupSequencerConfig, GroupSequencerState, {
   hears: Break | Mend | Reform,
   emits: never,
@@ -360,7 +345,7 @@ export const GroupSequencer: Machine<GroupSequencerConfig, GroupSequencerState, 
   kind: 'machine',
   name: 'GroupSequencer',
   module: 'groups/models/cpg',
-  hash: '3ab1c88af910b21243bf4ef609f05ba4930e340f6991a055a0c1989235578b49',
+  hash: $hashes['groups/models/cpg.GroupSequencer'],
   config: settingsOfGroupSequencer.fields,
   phases: [],
   state: rulesOfGroupSequencer.state,
@@ -426,18 +411,15 @@ function reactOfGroupPort(name: string): Reaction<GroupPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:78 */
 function onMulticast(x: GroupPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, payload }), config.sequencer)
 }
 
-/** spec/groups/models/cpg.mu:79 */
 function onSequenced(x: GroupPortWork, { payload, from: from2 }: Sequenced): void {
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/groups/models/cpg.mu:80 */
 function onTooLate(x: GroupPortWork, { payload }: TooLate): void {
   const { state } = x
   if (payload.kind === 'ProcJoin') {
@@ -453,7 +435,6 @@ function onTooLate(x: GroupPortWork, { payload }: TooLate): void {
   }
 }
 
-/** spec/groups/models/cpg.mu:89 */
 function onRingFormed(x: GroupPortWork, { ring, along, members }: RingFormed): void {
   const { state } = x
   state.current = x.wrote(4, ring)
@@ -461,7 +442,6 @@ function onRingFormed(x: GroupPortWork, { ring, along, members }: RingFormed): v
   x.emit(Regular$({ kind: 'Regular', ring, members }))
 }
 
-/** spec/groups/models/cpg.mu:94 */
 function onSyncDone(x: GroupPortWork): void {
   const { config, state } = x
   for (const payload of state.late.items) {
@@ -499,7 +479,7 @@ const rulesOfGroupPort: Rules<GroupPortConfig, GroupPortState> = {
 
 /**
  * A node's connection to the sequencer. It is FIFO, so the old ring's messages arrive before the new ring. A message that was too late
- * for the old ring is resent after the new ring's synchronisation. (spec/groups/models/cpg.mu:70)
+ * for the old ring is resent after the new ring's synchronisation.
  */
 export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
   hears: Multicast | SyncDone,
@@ -509,7 +489,7 @@ export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
   kind: 'machine',
   name: 'GroupPort',
   module: 'groups/models/cpg',
-  hash: '48130200eebc8c439f4b86c67ecd3a58f94e82b72b2d02fab6ae0fdfbc5870ff',
+  hash: $hashes['groups/models/cpg.GroupPort'],
   config: settingsOfGroupPort.fields,
   phases: [],
   state: rulesOfGroupPort.state,
@@ -561,7 +541,6 @@ function reactOfGroupTalker(name: string): Reaction<GroupTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:105 */
 function onSpeak(x: GroupTalkerWork): void {
   const { state } = x
   state.said = x.wrote(0, within(state.said + 1, 0, 2, '106:5'))
@@ -587,7 +566,7 @@ const rulesOfGroupTalker: Rules<GroupTalkerConfig, GroupTalkerState> = {
   draft: (before, write) => produce<GroupTalkerState, Open<GroupTalkerState>>(before, write),
 }
 
-/** A client whose messages are all different. (spec/groups/models/cpg.mu:101) */
+/** A client whose messages are all different. */
 export const GroupTalker: Machine<GroupTalkerConfig, GroupTalkerState, {
   hears: Speak,
   emits: CpgMcast,
@@ -596,7 +575,7 @@ export const GroupTalker: Machine<GroupTalkerConfig, GroupTalkerState, {
   kind: 'machine',
   name: 'GroupTalker',
   module: 'groups/models/cpg',
-  hash: 'e90c40c4f9e4c7f48a43ed5416c813774a4b51816cf27f0b8c85ac581abde2fb',
+  hash: $hashes['groups/models/cpg.GroupTalker'],
   config: settingsOfGroupTalker.fields,
   phases: [],
   state: rulesOfGroupTalker.state,
@@ -617,11 +596,11 @@ export interface GroupsConfig {}
 
 export interface GroupsState {
   /** The membership that was last reported to each client. */
-  readonly views: SortedMap<Seat, SortedSet<Address>>
+  readonly views: SortedMap<GroupClient, SortedSet<Address>>
   /** The messages that each client has received since it joined. */
-  readonly heard: SortedMap<Seat, List<Said>>
+  readonly heard: SortedMap<GroupClient, List<ReceivedMessage>>
   /** The messages that a node's client had received when it entered the observer's view. */
-  readonly old: SortedMap<Sight, List<Said>>
+  readonly old: SortedMap<Observation, List<ReceivedMessage>>
   readonly armed: SortedSet<Named>
 }
 
@@ -632,9 +611,9 @@ type GroupsWork = Work<GroupsConfig, GroupsState>
 /** The state before `start`. */
 function freshOfGroups(): GroupsState {
   return {
-    views: emptyMap<Seat, SortedSet<Address>>(),
-    heard: emptyMap<Seat, List<Said>>(),
-    old: emptyMap<Sight, List<Said>>(),
+    views: emptyMap<GroupClient, SortedSet<Address>>(),
+    heard: emptyMap<GroupClient, List<ReceivedMessage>>(),
+    old: emptyMap<Observation, List<ReceivedMessage>>(),
     armed: emptySet(),
   }
 }
@@ -658,46 +637,44 @@ function reactOfGroups(name: string): Reaction<GroupsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:131 */
 function onCpgConfchg(x: GroupsWork, { clients, members, left, joined: joined2 }: CpgConfchg, node: NodeId): void {
   const { state } = x
   x.assert(0, 'disjoint', !left.items.some(l => has(members, Address$({ node: l.node, pid: l.pid }))))
   x.assert(1, 'included', joined2.items.every(j => has(members, Address$({ node: j.node, pid: j.pid }))))
   for (const c of clients.items) {
-    const seat = Seat$({ node, client: c })
+    const seat = GroupClient$({ node, client: c })
     const came = setOf<Address>(joined2.items.map(j2 => Address$({ node: j2.node, pid: j2.pid })))
     const went = setOf<Address>(left.items.map(l2 => Address$({ node: l2.node, pid: l2.pid })))
     const own = Address$({ node, pid: 7 })
     const before2 = has(came, own) ? null : get(state.views, seat)
     if (before2 === null) {
-      state.heard = x.wrote(2, put(state.heard, seat, List.of<Said>()))
+      state.heard = x.wrote(2, put(state.heard, seat, List.of<ReceivedMessage>()))
     } else {
       x.assert(3, 'explained', same(without(union(before2, came), went), members))
       x.assert(4, 'changed', !meets(came, before2) && subset(went, before2))
     }
     state.views = x.wrote(5, put(state.views, seat, members))
     if (x.asked(6, !has(members, own))) {
-      state.views = x.wrote(7, dropKeys(state.views, setOf<Seat>([seat])))
+      state.views = x.wrote(7, dropKeys(state.views, setOf<GroupClient>([seat])))
     }
     for (const j3 of joined2.items) {
-      const key = Sight$({ seat, node: j3.node })
+      const key = Observation$({ seat, node: j3.node })
       state.old = x.wrote(
         8,
-        put(state.old, key, get(state.heard, Seat$({ node: j3.node, client: 1 })) ?? List.of<Said>()),
+        put(state.old, key, get(state.heard, GroupClient$({ node: j3.node, client: 1 })) ?? List.of<ReceivedMessage>()),
       )
     }
   }
 }
 
-/** spec/groups/models/cpg.mu:156 */
 function onCpgDeliver(x: GroupsWork, { clients, node: from2, parts }: CpgDeliver, node: NodeId): void {
   const { state } = x
   for (const c of clients.items) {
-    const seat = Seat$({ node, client: c })
+    const seat = GroupClient$({ node, client: c })
     x.assert(9, 'member', has(keysOf(state.views), seat))
     x.assert(10, 'fromMember', (get(state.views, seat) ?? emptySet<Address>()).items.some(m => m.node === from2))
-    const said = Said$({ from: from2, body: itemAt(parts, 0, '161:52') })
-    const mine = get(state.heard, seat) ?? List.of<Said>()
+    const said = ReceivedMessage$({ from: from2, body: itemAt(parts, 0, '161:52') })
+    const mine = get(state.heard, seat) ?? List.of<ReceivedMessage>()
     x.assert(11, 'once', !has(toSet(mine), said))
     x.assert(
       12,
@@ -707,8 +684,11 @@ function onCpgDeliver(x: GroupsWork, { clients, node: from2, parts }: CpgDeliver
           !toSet(mine).items.some(x2 => has(toSet(theirs), x2) && !has(toSet(before(theirs, said)), x2))
       ),
     )
-    const theirs2 = get(state.heard, Seat$({ node: from2, client: 1 })) ?? List.of<Said>()
-    const since = without(toSet(theirs2), toSet(get(state.old, Sight$({ seat, node: from2 })) ?? List.of<Said>()))
+    const theirs2 = get(state.heard, GroupClient$({ node: from2, client: 1 })) ?? List.of<ReceivedMessage>()
+    const since = without(
+      toSet(theirs2),
+      toSet(get(state.old, Observation$({ seat, node: from2 })) ?? List.of<ReceivedMessage>()),
+    )
     x.assert(
       13,
       'unbroken',
@@ -744,21 +724,33 @@ const sitesOfGroups: readonly Site[] = [
 
 const rulesOfGroups: Rules<GroupsConfig, GroupsState> = {
   state: [
-    { name: 'views', shape: { kind: 'map', key: SeatShape, of: { kind: 'set', of: AddressShape } }, durable: false },
-    { name: 'heard', shape: { kind: 'map', key: SeatShape, of: { kind: 'list', of: SaidShape } }, durable: false },
-    { name: 'old', shape: { kind: 'map', key: SightShape, of: { kind: 'list', of: SaidShape } }, durable: false },
+    {
+      name: 'views',
+      shape: { kind: 'map', key: GroupClientShape, of: { kind: 'set', of: AddressShape } },
+      durable: false,
+    },
+    {
+      name: 'heard',
+      shape: { kind: 'map', key: GroupClientShape, of: { kind: 'list', of: ReceivedMessageShape } },
+      durable: false,
+    },
+    {
+      name: 'old',
+      shape: { kind: 'map', key: ObservationShape, of: { kind: 'list', of: ReceivedMessageShape } },
+      durable: false,
+    },
   ],
   fresh: freshOfGroups,
   react: reactOfGroups,
   draft: (before, write) => produce<GroupsState, Open<GroupsState>>(before, write),
 }
 
-/** The invariants for the members of a group. (spec/groups/models/cpg.mu:121) */
+/** The invariants for the members of a group. */
 export const Groups: Machine<GroupsConfig, GroupsState> = {
   kind: 'monitor',
   name: 'Groups',
   module: 'groups/models/cpg',
-  hash: 'b61ea45fc95e1a2769e151b8ec5e4b8792720bece6aaa43a8666df1ed2eb6564',
+  hash: $hashes['groups/models/cpg.Groups'],
   config: settingsOfGroups.fields,
   phases: [],
   state: rulesOfGroups.state,
@@ -811,13 +803,11 @@ function reactOfPlaces(name: string): Reaction<PlacesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:182 */
 function onDeliver(x: PlacesWork, node: NodeId): void {
   const { state } = x
   state.at = x.wrote(0, put(state.at, node, int((get(state.at, node) ?? 0) + 1, '182:36')))
 }
 
-/** spec/groups/models/cpg.mu:183 */
 function onRegular(x: PlacesWork, node: NodeId): void {
   const { state } = x
   state.at = x.wrote(1, put(state.at, node, 0))
@@ -843,15 +833,12 @@ const rulesOfPlaces: Rules<PlacesConfig, PlacesState> = {
   draft: (before, write) => produce<PlacesState, Open<PlacesState>>(before, write),
 }
 
-/**
- * Counts each node's deliveries on its ring, so that nodes can be compared at the same point of the order.
- * (spec/groups/models/cpg.mu:178)
- */
+/** Counts each node's deliveries on its ring, so that nodes can be compared at the same point of the order. */
 export const Places: Machine<PlacesConfig, PlacesState> = {
   kind: 'monitor',
   name: 'Places',
   module: 'groups/models/cpg',
-  hash: '9ce7c185fe925a132323a58fb82e7eee415dde24bace1b2de6a8fd95b7eca9e8',
+  hash: $hashes['groups/models/cpg.Places'],
   config: settingsOfPlaces.fields,
   phases: [],
   state: rulesOfPlaces.state,
@@ -867,3 +854,11 @@ export const Places: Machine<PlacesConfig, PlacesState> = {
   step: (context, state, input, watch) => takeStep(rulesOfPlaces, context, state, input, watch),
   quick: quickStep(rulesOfPlaces, copyOfPlaces),
 }
+
+// The serialised names, for programs that import them.
+export type Seat = GroupClient
+export const SeatShape = GroupClientShape
+export type Said = ReceivedMessage
+export const SaidShape = ReceivedMessageShape
+export type Sight = Observation
+export const SightShape = ObservationShape

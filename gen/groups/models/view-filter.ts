@@ -20,27 +20,28 @@ import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
-  type CameAlong,
-  CameAlongShape,
-  type Cast,
-  CastShape,
+  type FilterDeliver,
+  FilterDeliverShape,
+  type FilterSend,
+  FilterSendShape,
+  type FilterTransitional,
+  FilterTransitionalShape,
   type Gone,
   GoneShape,
-  type Heard,
-  HeardShape,
   type Published,
   PublishedShape,
   type Quorum,
   QuorumShape,
+  type RejoinWithState,
+  RejoinWithStateShape,
   type Restarted,
   RestartedShape,
-  type Returns,
-  ReturnsShape,
   type RingInstalled,
   RingInstalledShape,
   type ToGroup,
   ToGroupShape,
 } from '../../groups/view-filter-messages.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type GroupMessage,
   GroupMessageShape,
@@ -60,37 +61,26 @@ import {
 const file = 'spec/groups/models/view-filter.mu'
 const { int, maxOf, min } = partialOps(file)
 
-/**
- * The payloads of the abstract membership: each node's previous ring, and the filters' own messages.
- * (spec/groups/models/view-filter.mu:15)
- */
+/** The payloads of the abstract membership: each node's previous ring, and the filters' own messages. */
 export type Greeting = Rec & { readonly ring: Ring | null; readonly highest: number }
 
-/** spec/groups/models/view-filter.mu:16 */
 export type Wire =
   | Rec & { readonly kind: 'Hello'; readonly ring: Ring | null; readonly highest: number }
   | Rec & { readonly kind: 'Group'; readonly message: GroupMessage }
   | Rec & { readonly kind: 'Further'; readonly group: string; readonly message: GroupMessage }
 
-/** spec/groups/models/view-filter.mu:21 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/groups/models/view-filter.mu:22 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Wire }
 
-/** spec/groups/models/view-filter.mu:23 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Wire; readonly from: NodeId }
 
-/**
- * Inputs from the environment: the process sends a message, or restarts.
- * (spec/groups/models/view-filter.mu:80)
- */
+/** Inputs from the environment: the process sends a message, or restarts. */
 export type Say = Rec & { readonly kind: 'Say'; readonly body: string }
 
-/** spec/groups/models/view-filter.mu:81 */
 export type Reset = Rec & { readonly kind: 'Reset' }
 
-/** Makes a process that left rejoin with its state. (spec/groups/models/view-filter.mu:90) */
+/** Makes a process that left rejoin with its state. */
 export type Back = Rec & { readonly kind: 'Back' }
 
 export const GreetingShape: RecordShape = {
@@ -151,16 +141,16 @@ export const BackShape: RecordShape = { kind: 'record', name: 'Back', tag: true,
 const Hello$ = maker<Wire>('kind', 'ring', 'highest')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Greeting$ = maker<Greeting>('ring', 'highest')
-const Heard$ = maker<Heard>('kind', 'message', 'from', 'group')
+const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
 const Group$ = maker<Wire>('kind', 'message')
 const Further$ = maker<Wire>('kind', 'group', 'message')
 const Ring$ = maker<Ring>('rep', 'seq')
-const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
+const FilterTransitional$ = maker<FilterTransitional>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
 const ToGroup$ = maker<ToGroup>('kind', 'body', 'group')
 const Restarted$ = maker<Restarted>('kind', 'group')
-const Returns$ = maker<Returns>('kind', 'known', 'group')
+const RejoinWithState$ = maker<RejoinWithState>('kind', 'known', 'group')
 const power$ = maker<Named>('kind')
 
 export interface RingsConfig {
@@ -214,11 +204,10 @@ function reactOfRings(name: string): Reaction<RingsWork> {
     .with('start', () => () => {})
     .with('Installed', () => (x, { body }) => onInstalled(x, body as Installed))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
-    .with('Cast', () => (x, { body }) => onCast(x, body as Cast))
+    .with('Cast', () => (x, { body }) => onFilterSend(x, body as FilterSend))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:45 */
 function onInstalled(x: RingsWork, { members }: Installed): void {
   const { state } = x
   state.gathered = x.wrote(4, members)
@@ -229,7 +218,6 @@ function onInstalled(x: RingsWork, { members }: Installed): void {
   }))
 }
 
-/** spec/groups/models/view-filter.mu:51 */
 function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Hello') {
@@ -240,22 +228,20 @@ function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
     }
   } else if (payload.kind === 'Group') {
     const { message } = payload
-    x.emit(Heard$({ kind: 'Heard', message, from: peer, group: '' }))
+    x.emit(FilterDeliver$({ kind: 'Heard', message, from: peer, group: '' }))
   } else {
     const { group, message: message2 } = payload
-    x.emit(Heard$({ kind: 'Heard', message: message2, from: peer, group }))
+    x.emit(FilterDeliver$({ kind: 'Heard', message: message2, from: peer, group }))
   }
 }
 
-/** spec/groups/models/view-filter.mu:74 */
-function onCast(x: RingsWork, { message, group }: Cast): void {
+function onFilterSend(x: RingsWork, { message, group }: FilterSend): void {
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: group === '' ? Group$({ kind: 'Group', message }) : Further$({ kind: 'Further', group, message }),
   }))
 }
 
-/** spec/groups/models/view-filter.mu:62 */
 function install(x: RingsWork): void {
   const { config, state } = x
   const ring = Ring$({
@@ -268,7 +254,7 @@ function install(x: RingsWork): void {
   state.hellos = x.wrote(0, emptyMap<NodeId, Greeting>())
   state.highest = x.wrote(1, ring.seq)
   state.current = x.wrote(2, ring)
-  x.emit(CameAlong$({ kind: 'CameAlong', ring, members: along }))
+  x.emit(FilterTransitional$({ kind: 'CameAlong', ring, members: along }))
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring, members: state.gathered }))
   state.met = x.wrote(3, state.met || size(state.gathered) >= config.all)
   x.emit(Quorum$({ kind: 'Quorum', ring, quorate: state.met && size(state.gathered) >= config.enough }))
@@ -311,25 +297,25 @@ const rulesOfRings: Rules<RingsConfig, RingsState> = {
 
 /**
  * A membership protocol of one exchange. For each installed view it produces a ring id, a transitional configuration, and a quorum
- * result based on the number of nodes. (spec/groups/models/view-filter.mu:27)
+ * result based on the number of nodes.
  */
 export const Rings: Machine<RingsConfig, RingsState, {
-  hears: Installed | Deliver | Cast,
-  emits: CameAlong | RingInstalled | Quorum | Multicast | Heard,
+  hears: Installed | Deliver | FilterSend,
+  emits: FilterTransitional | RingInstalled | Quorum | Multicast | FilterDeliver,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Rings',
   module: 'groups/models/view-filter',
-  hash: 'e85bb5d345adf499bcad25b1b61bd2e47fb9bc18f9ad15f9b395e5f2cfac55d9',
+  hash: $hashes['groups/models/view-filter.Rings'],
   config: settingsOfRings.fields,
   phases: [],
   state: rulesOfRings.state,
   timers: [],
   receives: [],
-  hears: [InstalledShape, DeliverShape, CastShape],
+  hears: [InstalledShape, DeliverShape, FilterSendShape],
   sends: [],
-  emits: [CameAlongShape, RingInstalledShape, QuorumShape, MulticastShape, HeardShape],
+  emits: [FilterTransitionalShape, RingInstalledShape, QuorumShape, MulticastShape, FilterDeliverShape],
   sites: sitesOfRings,
   rules: rulesOfRings,
   configure: (self, given) => configure(settingsOfRings, self, given),
@@ -371,12 +357,10 @@ function reactOfSpeaker(name: string): Reaction<SpeakerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:85 */
 function onSay(x: SpeakerWork, { body: body2 }: Say): void {
   x.emit(ToGroup$({ kind: 'ToGroup', body: body2, group: '' }))
 }
 
-/** spec/groups/models/view-filter.mu:86 */
 function onReset(x: SpeakerWork): void {
   x.emit(Restarted$({ kind: 'Restarted', group: '' }))
 }
@@ -396,7 +380,7 @@ const rulesOfSpeaker: Rules<SpeakerConfig, SpeakerState> = {
   draft: (before, write) => produce<SpeakerState, Open<SpeakerState>>(before, write),
 }
 
-/** The process above a filter. (spec/groups/models/view-filter.mu:84) */
+/** The process above a filter. */
 export const Speaker: Machine<SpeakerConfig, SpeakerState, {
   hears: Say | Reset,
   emits: ToGroup | Restarted,
@@ -405,7 +389,7 @@ export const Speaker: Machine<SpeakerConfig, SpeakerState, {
   kind: 'machine',
   name: 'Speaker',
   module: 'groups/models/view-filter',
-  hash: '2edd67d84b468392cd61d07d40900b75ceecf69bd0b7e36a3a36760177ad7e22',
+  hash: $hashes['groups/models/view-filter.Speaker'],
   config: settingsOfSpeaker.fields,
   phases: [],
   state: rulesOfSpeaker.state,
@@ -463,13 +447,11 @@ function reactOfKeeper(name: string): Reaction<KeeperWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:97 */
 function onGone(x: KeeperWork): void {
   const { state } = x
   state.out = x.wrote(0, true)
 }
 
-/** spec/groups/models/view-filter.mu:98 */
 function onPublished(x: KeeperWork, { event }: Published): void {
   const { state } = x
   if (!x.asked(1, event.kind === 'Installs')) return x.refuse(1) // no view was installed
@@ -479,7 +461,6 @@ function onPublished(x: KeeperWork, { event }: Published): void {
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:102 */
 function onBack(x: KeeperWork): void {
   const { state } = x
   if (!x.asked(3, state.out)) return x.refuse(3) // it is there
@@ -487,11 +468,10 @@ function onBack(x: KeeperWork): void {
   const view = state.kept
   if (view !== null) {
     state.out = x.wrote(5, false)
-    x.emit(Returns$({ kind: 'Returns', known: view, group: '' }))
+    x.emit(RejoinWithState$({ kind: 'Returns', known: view, group: '' }))
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:108 */
 function onResetOfKeeper(x: KeeperWork): void {
   const { state } = x
   state.kept = x.wrote(6, null)
@@ -526,16 +506,15 @@ const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
   draft: (before, write) => produce<KeeperState, Open<KeeperState>>(before, write),
 }
 
-/** spec/groups/models/view-filter.mu:92 */
 export const Keeper: Machine<KeeperConfig, KeeperState, {
   hears: Gone | Published | Back | Reset,
-  emits: Returns | Restarted,
+  emits: RejoinWithState | Restarted,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Keeper',
   module: 'groups/models/view-filter',
-  hash: 'f53df579f21454cfec8d266544b8beb16354cce301f363f6cfe6d8ad3ab0cced',
+  hash: $hashes['groups/models/view-filter.Keeper'],
   config: settingsOfKeeper.fields,
   phases: [],
   state: rulesOfKeeper.state,
@@ -543,7 +522,7 @@ export const Keeper: Machine<KeeperConfig, KeeperState, {
   receives: [],
   hears: [GoneShape, PublishedShape, BackShape, ResetShape],
   sends: [],
-  emits: [ReturnsShape, RestartedShape],
+  emits: [RejoinWithStateShape, RestartedShape],
   sites: sitesOfKeeper,
   rules: rulesOfKeeper,
   configure: (self, given) => configure(settingsOfKeeper, self, given),
@@ -588,18 +567,16 @@ function reactOfSurvivor(name: string): Reaction<SurvivorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:120 */
 function onStart(x: SurvivorWork): void {
   const { state } = x
   const view = state.kept
   if (view === null) {
     x.emit(Restarted$({ kind: 'Restarted', group: '' }))
   } else {
-    x.emit(Returns$({ kind: 'Returns', known: view, group: '' }))
+    x.emit(RejoinWithState$({ kind: 'Returns', known: view, group: '' }))
   }
 }
 
-/** spec/groups/models/view-filter.mu:126 */
 function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   const { state } = x
   if (!x.asked(0, event.kind === 'Installs')) return x.refuse(0) // no view was installed
@@ -609,7 +586,6 @@ function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:130 */
 function onResetOfSurvivor(x: SurvivorWork): void {
   const { state } = x
   state.kept = x.wrote(2, null)
@@ -637,19 +613,16 @@ const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
   draft: (before, write) => produce<SurvivorState, Open<SurvivorState>>(before, write),
 }
 
-/**
- * A process that survives a crash of its node, and rejoins with its state when the node restarts.
- * (spec/groups/models/view-filter.mu:116)
- */
+/** A process that survives a crash of its node, and rejoins with its state when the node restarts. */
 export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   hears: Published | Reset,
-  emits: Restarted | Returns,
+  emits: Restarted | RejoinWithState,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Survivor',
   module: 'groups/models/view-filter',
-  hash: 'fc5f9dc94a7129d5f70dc8d50fc47ff08c58c41f2552b14f14273ba85ff70c89',
+  hash: $hashes['groups/models/view-filter.Survivor'],
   config: settingsOfSurvivor.fields,
   phases: [],
   state: rulesOfSurvivor.state,
@@ -657,7 +630,7 @@ export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   receives: [],
   hears: [PublishedShape, ResetShape],
   sends: [],
-  emits: [RestartedShape, ReturnsShape],
+  emits: [RestartedShape, RejoinWithStateShape],
   sites: sitesOfSurvivor,
   rules: rulesOfSurvivor,
   configure: (self, given) => configure(settingsOfSurvivor, self, given),
@@ -706,7 +679,6 @@ function reactOfPowerSwitch(name: string): Reaction<PowerSwitchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:309 */
 function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): void {
   if (event.kind === 'Evicts') {
     x.arm(power, 1000)
@@ -715,7 +687,6 @@ function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): voi
   }
 }
 
-/** spec/groups/models/view-filter.mu:315 */
 function onPower(x: PowerSwitchWork): void {
   x.emit(Restarted$({ kind: 'Restarted', group: '' }))
 }
@@ -735,7 +706,7 @@ const rulesOfPowerSwitch: Rules<PowerSwitchConfig, PowerSwitchState> = {
   draft: (before, write) => produce<PowerSwitchState, Open<PowerSwitchState>>(before, write),
 }
 
-/** Restarts an evicted process, as a power switch would. (spec/groups/models/view-filter.mu:307) */
+/** Restarts an evicted process, as a power switch would. */
 export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   hears: Published,
   emits: Restarted,
@@ -744,7 +715,7 @@ export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   kind: 'machine',
   name: 'PowerSwitch',
   module: 'groups/models/view-filter',
-  hash: 'c661a4b521d64641f0cb962dcd7cd29be274d14d8ba795aecd414748e61ec794',
+  hash: $hashes['groups/models/view-filter.PowerSwitch'],
   config: settingsOfPowerSwitch.fields,
   phases: [],
   state: rulesOfPowerSwitch.state,

@@ -8,7 +8,6 @@ import type { Rec } from '../../../src/core/value.ts'
  * "due to" and "because" texts in the transition summary of crm_simulate.
  */
 
-/** spec/policy/actions/causes.mu:4 */
 export type Cause =
   | Rec & { readonly kind: 'ByRequired'; readonly action: number }
   | Rec & { readonly kind: 'ByUnrunnable'; readonly action: number }
@@ -50,7 +49,7 @@ export const CauseShape: EnumShape = {
     { name: 'ByColocation', fields: [{ name: 'resource', shape: { kind: 'int' } }] },
     { name: 'NoQuorum', fields: [] },
     { name: 'QuorumFrozen', fields: [] },
-    { name: 'Redefined', fields: [] },
+    { name: 'Redefined', source: 'DefinitionChanged', fields: [] },
     { name: 'NoNode', fields: [] },
     { name: 'MultiplyActive', fields: [] },
     { name: 'Unclean', fields: [] },
@@ -71,9 +70,9 @@ export const CauseShape: EnumShape = {
       fields: [{ name: 'resource', shape: { kind: 'int' } }, { name: 'revocable', shape: { kind: 'bool' } }],
     },
     { name: 'ConnectionFailed', fields: [] },
-    { name: 'CutOff', fields: [] },
-    { name: 'CutOffActive', fields: [] },
-    { name: 'CutOffUnprobed', fields: [] },
+    { name: 'CutOff', source: 'ConnectionUnrecoverable', fields: [] },
+    { name: 'CutOffActive', source: 'UnrecoverableWhileActive', fields: [] },
+    { name: 'CutOffUnprobed', source: 'UnrecoverableWhileUnprobed', fields: [] },
     { name: 'NeededFor', fields: [{ name: 'action', shape: { kind: 'int' } }] },
     { name: 'DeviceChanged', fields: [{ name: 'reload', shape: { kind: 'bool' } }] },
   ],

@@ -4,7 +4,7 @@ import { alter } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import type { EnumShape } from '../../../src/core/shape.ts'
 import { type List, type Rec, maker } from '../../../src/core/value.ts'
-import { type Change, ChangeShape, type Strength, StrengthShape } from '../../policy/cib.ts'
+import { type OrderKind, OrderKindShape, type ParameterChange, ParameterChangeShape } from '../../policy/cib.ts'
 import { type Rule, RuleShape, type Value } from '../../policy/values.ts'
 
 /**
@@ -17,17 +17,14 @@ import { type Rule, RuleShape, type Value } from '../../policy/values.ts'
 const file = 'spec/policy/models/facts.mu'
 const { int } = partialOps(file)
 
-/**
- * The value of an option or attribute. As a duration, a number counts seconds.
- * (spec/policy/models/facts.mu:10)
- */
+/** The value of an option or attribute. As a duration, a number counts seconds. */
 export type Setting =
   | Rec & { readonly kind: 'Yes' }
   | Rec & { readonly kind: 'No' }
   | Rec & { readonly kind: 'Number'; readonly _1: number }
   | Rec & { readonly kind: 'Word'; readonly _1: string }
 
-/** Roles are the constants of policy/state, and intervals are in seconds. (spec/policy/models/facts.mu:13) */
+/** Roles are the constants of policy/state, and intervals are in seconds. */
 export type Fact =
   | Rec & { readonly kind: 'ThirdNode' }
   | Rec & { readonly kind: 'WithoutQuorum' }
@@ -105,7 +102,7 @@ export type Fact =
     readonly firstTask: string
     readonly next: string
     readonly nextTask: string
-    readonly strength: Strength
+    readonly strength: OrderKind
     readonly symmetrical: boolean
   }
   | Rec & { readonly kind: 'AnyBefore'; readonly firsts: List<string>; readonly next: string }
@@ -133,8 +130,13 @@ export type Fact =
   }
   | Rec & { readonly kind: 'Migrated'; readonly name: string; readonly task: string; readonly code: number }
   | Rec & { readonly kind: 'RecordedAs'; readonly name: string; readonly node: string; readonly instance: number }
-  | Rec & { readonly kind: 'Changed'; readonly name: string; readonly interval: number; readonly change: Change }
-  | Rec & { readonly kind: 'ChangedSinceStart'; readonly name: string; readonly change: Change }
+  | Rec & {
+    readonly kind: 'Changed'
+    readonly name: string
+    readonly interval: number
+    readonly change: ParameterChange
+  }
+  | Rec & { readonly kind: 'ChangedSinceStart'; readonly name: string; readonly change: ParameterChange }
   | Rec & { readonly kind: 'AgentChanged'; readonly name: string }
   | Rec & { readonly kind: 'FailCount'; readonly name: string; readonly node: string; readonly count: number }
   | Rec & { readonly kind: 'PromotionScore'; readonly name: string; readonly node: string; readonly score: number }
@@ -320,7 +322,7 @@ export const FactShape: EnumShape = {
         { name: 'firstTask', shape: { kind: 'text' } },
         { name: 'next', shape: { kind: 'text' } },
         { name: 'nextTask', shape: { kind: 'text' } },
-        { name: 'strength', shape: StrengthShape },
+        { name: 'strength', shape: OrderKindShape },
         { name: 'symmetrical', shape: { kind: 'bool' } },
       ],
     },
@@ -395,12 +397,12 @@ export const FactShape: EnumShape = {
       fields: [
         { name: 'name', shape: { kind: 'text' } },
         { name: 'interval', shape: { kind: 'int' } },
-        { name: 'change', shape: ChangeShape },
+        { name: 'change', shape: ParameterChangeShape },
       ],
     },
     {
       name: 'ChangedSinceStart',
-      fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'change', shape: ChangeShape }],
+      fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'change', shape: ParameterChangeShape }],
     },
     { name: 'AgentChanged', fields: [{ name: 'name', shape: { kind: 'text' } }] },
     {
@@ -424,12 +426,11 @@ export const FactShape: EnumShape = {
 
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
-/** spec/policy/models/facts.mu:71 */
 export function word(given2: string): Value {
   return Value$({ text: given2, truth: null, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** The text of a number tells only whether it is 0. (spec/policy/models/facts.mu:74) */
+/** The text of a number tells only whether it is 0. */
 export function numeral(n: number): Value {
   return alter(word(n === 0 ? '0' : '1'), {
     score: n,
@@ -439,7 +440,6 @@ export function numeral(n: number): Value {
   })
 }
 
-/** spec/policy/models/facts.mu:79 */
 export function settingValue(setting: Setting): Value {
   if (setting.kind === 'Yes') return alter(word('true'), { truth: true })
   if (setting.kind === 'No') return alter(word('false'), { truth: false })

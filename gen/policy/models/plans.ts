@@ -34,12 +34,13 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Cause, CauseShape } from '../../policy/actions/causes.ts'
 import { reasonsOf } from '../../policy/assign/node-scores.ts'
 import { cibOf } from '../../policy/models/cibs.ts'
 import { type Fact, FactShape } from '../../policy/models/facts.ts'
 import { type Synapse, type Transition, schedule } from '../../policy/scheduler.ts'
-import { type Reason, ReasonShape, type Task, TaskShape, type Work_ } from '../../policy/state.ts'
+import { type SchedulerState, type ScoreReason, ScoreReasonShape, type Task, TaskShape } from '../../policy/state.ts'
 
 /**
  * The result of the scheduler as crm_simulate shows it: the transition graph, the scores and the reasons, with names for indices.
@@ -48,7 +49,7 @@ import { type Reason, ReasonShape, type Task, TaskShape, type Work_ } from '../.
 const file = 'spec/policy/models/plans.mu'
 const { div, int, itemAt } = partialOps(file)
 
-/** An action of the graph. Intervals are in seconds. (spec/policy/models/plans.mu:11) */
+/** An action of the graph. Intervals are in seconds. */
 export type PlannedAction =
   | Rec & { readonly kind: 'Do'; readonly task: Task; readonly name: string; readonly node: string }
   | Rec & { readonly kind: 'Pseudo'; readonly task: Task; readonly name: string }
@@ -67,7 +68,6 @@ export type PlannedAction =
 
 /**
  * Why an action is required or cannot run. `Due` names the action of another resource as required, unrunnable or unmigratable.
- * (spec/policy/models/plans.mu:28)
  */
 export type PlanReason =
   | Rec & { readonly kind: 'Because'; readonly name: string; readonly cause: Cause }
@@ -79,7 +79,6 @@ export type PlanReason =
     readonly task: Task
   }
 
-/** spec/policy/models/plans.mu:90 */
 export type Schedule = Rec & { readonly kind: 'Schedule'; readonly facts: List<Fact> }
 
 export const PlannedActionShape: EnumShape = {
@@ -164,10 +163,7 @@ const Do$ = maker<PlannedAction>('kind', 'task', 'name', 'node')
 const Due$ = maker<PlanReason>('kind', 'name', 'how', 'other', 'task')
 const Because$ = maker<PlanReason>('kind', 'name', 'cause')
 
-/**
- * The graph of exactly these actions, in which each is an input of the next one in its chain.
- * (spec/policy/models/plans.mu:31)
- */
+/** The graph of exactly these actions, in which each is an input of the next one in its chain. */
 export function chains(all: List<List<PlannedAction>>): SortedMap<PlannedAction, SortedSet<PlannedAction>> {
   let plan: SortedMap<PlannedAction, SortedSet<PlannedAction>> = emptyMap<PlannedAction, SortedSet<PlannedAction>>()
   for (const chain of all.items) {
@@ -186,7 +182,7 @@ export function chains(all: List<List<PlannedAction>>): SortedMap<PlannedAction,
   return plan
 }
 
-/** The instances of a clone are told apart only by their nodes. (spec/policy/models/plans.mu:42) */
+/** The instances of a clone are told apart only by their nodes. */
 export function planOf(transition: Transition): SortedMap<PlannedAction, SortedSet<PlannedAction>> {
   let plan: SortedMap<PlannedAction, SortedSet<PlannedAction>> = emptyMap<PlannedAction, SortedSet<PlannedAction>>()
   for (const synapse of transition.synapses.items) {
@@ -203,8 +199,7 @@ export function planOf(transition: Transition): SortedMap<PlannedAction, SortedS
   return plan
 }
 
-/** spec/policy/models/plans.mu:52 */
-export function planned(work: Work_, a: number): PlannedAction {
+export function planned(work: SchedulerState, a: number): PlannedAction {
   const action = itemAt(work.actions, a, '53:16')
   const key = action.key
   const node: string = given(action.host, it => it !== null ? itemAt(work.hosts, it, '55:45').name : '')
@@ -232,8 +227,8 @@ export function planned(work: Work_, a: number): PlannedAction {
     : Do$({ kind: 'Do', task: action.task, name: name2, node })
 }
 
-/** The resource of an action, or else its node. (spec/policy/models/plans.mu:68) */
-export function ownerName(work: Work_, a: number): string {
+/** The resource of an action, or else its node. */
+export function ownerName(work: SchedulerState, a: number): string {
   const r = itemAt(work.actions, a, '69:6').resource
   if (r !== null) return itemAt(work.resources, r, '69:47').name
   const h = itemAt(work.actions, a, '70:11').host
@@ -241,8 +236,7 @@ export function ownerName(work: Work_, a: number): string {
   return ''
 }
 
-/** spec/policy/models/plans.mu:73 */
-export function planReason(work: Work_, name2: string, cause: Cause): PlanReason {
+export function planReason(work: SchedulerState, name2: string, cause: Cause): PlanReason {
   if (cause.kind === 'ByRequired') {
     const { action: a } = cause
     return Due$({
@@ -278,9 +272,8 @@ export function planReason(work: Work_, name2: string, cause: Cause): PlanReason
 
 /**
  * The scores with which each primitive was assigned: those of its allowed nodes, instance after instance, unless all are 0.
- * (spec/policy/models/plans.mu:81)
  */
-export function finalScores(work: Work_): SortedMap<string, List<number>> {
+export function finalScores(work: SchedulerState): SortedMap<string, List<number>> {
   let all: SortedMap<string, List<number>> = emptyMap<string, List<number>>()
   for (const [r, scores] of pairs(
     mapOf<number, List<number | null>>(
@@ -311,7 +304,7 @@ export interface PlannerState {
   readonly promotions: List<number>
   readonly reasons: SortedSet<PlanReason>
   /** The parts of the first resource's scores, as `muster policy --why` lists them. */
-  readonly parts: List<Reason>
+  readonly parts: List<ScoreReason>
   readonly armed: SortedSet<Named>
 }
 
@@ -327,7 +320,7 @@ function fresh(): PlannerState {
     scores: emptyMap<string, List<number>>(),
     promotions: List.of<number>(),
     reasons: emptySet<PlanReason>(),
-    parts: List.of<Reason>(),
+    parts: List.of<ScoreReason>(),
     armed: emptySet(),
   }
 }
@@ -353,7 +346,6 @@ function react(name: string): Reaction<PlannerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/policy/models/plans.mu:104 */
 function onSchedule(x: PlannerWork, { facts }: Schedule): void {
   const { state } = x
   const transition = schedule(cibOf(facts))
@@ -415,19 +407,18 @@ const rules: Rules<PlannerConfig, PlannerState> = {
     },
     { name: 'promotions', shape: { kind: 'list', of: { kind: 'int' } }, durable: false },
     { name: 'reasons', shape: { kind: 'set', of: PlanReasonShape }, durable: false },
-    { name: 'parts', shape: { kind: 'list', of: ReasonShape }, durable: false },
+    { name: 'parts', shape: { kind: 'list', of: ScoreReasonShape }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<PlannerState, Open<PlannerState>>(before, write),
 }
 
-/** spec/policy/models/plans.mu:92 */
 export const Planner: Machine<PlannerConfig, PlannerState, { hears: Schedule, emits: never, messages: never }> = {
   kind: 'machine',
   name: 'Planner',
   module: 'policy/models/plans',
-  hash: '4e9440c4f99ac92682c5db7cb933bff2f53c87809ed4aa029674ac060710dd49',
+  hash: $hashes['policy/models/plans.Planner'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,10 +4,10 @@ import { alter, concat, emptyMap, first, given, last, merge } from '../../../src
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, maker } from '../../../src/core/value.ts'
-import type { Failures, Operation, Outcome } from '../../policy/cib.ts'
+import type { FailCountEntry, OpHistoryEntry, Operation } from '../../policy/cib.ts'
 import { taskDemote, taskMonitor, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { plus } from '../../policy/scores.ts'
-import { type Work_, promoted, started, stopped, unpromoted } from '../../policy/state.ts'
+import { type SchedulerState, promoted, started, stopped, unpromoted } from '../../policy/state.ts'
 import { type Value, durationValue, emptyContext, merged, textValue } from '../../policy/values.ts'
 
 /**
@@ -20,22 +20,22 @@ import { type Value, durationValue, emptyContext, merged, textValue } from '../.
 const file = 'spec/policy/unpack/failures.mu'
 const { div, int, itemAt, max, sum } = partialOps(file)
 
-/** A fail count, and the time of the last failure. (spec/policy/unpack/failures.mu:114) */
-export type Count = Rec & { readonly count: number; readonly last: number }
+/** A fail count, and the time of the last failure. */
+export type FailCountTotal = Rec & { readonly count: number; readonly last: number }
 
-export const CountShape: RecordShape = {
+export const FailCountTotalShape: RecordShape = {
   kind: 'record',
   name: 'Count',
+  source: 'FailCountTotal',
   tag: false,
   fields: [{ name: 'count', shape: { kind: 'int' } }, { name: 'last', shape: { kind: 'int' } }],
 }
 
-const Count$ = maker<Count>('count', 'last')
+const FailCountTotal$ = maker<FailCountTotal>('count', 'last')
 
 /**
  * Ranks on-fail values; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
  * reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
- * (spec/policy/unpack/failures.mu:14)
  */
 export function severity(onFail: string): number {
   if (onFail === 'ignore') return 0
@@ -50,11 +50,13 @@ export function severity(onFail: string): number {
   return 9
 }
 
-/**
- * The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
- * (spec/policy/unpack/failures.mu:28)
- */
-export function operationOptions(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
+/** The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults. */
+export function operationOptions(
+  work: SchedulerState,
+  r: number,
+  task: string,
+  interval: number,
+): SortedMap<string, Value> {
   const resource = itemAt(work.resources, r, '29:18')
   const entry = itemAt(work.cib.resources, resource.entry, '30:15')
   const context = alter(emptyContext, {
@@ -73,9 +75,8 @@ export function operationOptions(work: Work_, r: number, task: string, interval:
 
 /**
  * The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
- * (spec/policy/unpack/failures.mu:46)
  */
-export function onFailOf(work: Work_, r: number, task: string, interval: number): string {
+export function onFailOf(work: SchedulerState, r: number, task: string, interval: number): string {
   const configured = textValue(operationOptions(work, r, task, interval), 'on-fail', '')
   const fencing = work.options.fencing
   const inherited: string = task === taskDemote
@@ -114,21 +115,15 @@ export function onFailOf(work: Work_, r: number, task: string, interval: number)
   return 'restart'
 }
 
-/**
- * The default on-fail for a resource in a container or a remote connection, or "" for other resources.
- * (spec/policy/unpack/failures.mu:83)
- */
-export function defaultOnFail(work: Work_, r: number, task: string, interval: number): string {
+/** The default on-fail for a resource in a container or a remote connection, or "" for other resources. */
+export function defaultOnFail(work: SchedulerState, r: number, task: string, interval: number): string {
   return itemAt(work.resources, r, '84:6').container !== null
     ? 'container'
     : !losesConnection(work, r, task, interval) ? '' : itemAt(work.resources, r, '86:11').managed ? 'reset' : 'stop'
 }
 
-/**
- * Whether the failure of this operation means that the connection to a remote node is lost.
- * (spec/policy/unpack/failures.mu:90)
- */
-export function losesConnection(work: Work_, r: number, task: string, interval: number): boolean {
+/** Whether the failure of this operation means that the connection to a remote node is lost. */
+export function losesConnection(work: SchedulerState, r: number, task: string, interval: number): boolean {
   const h = itemAt(work.resources, r, '90:91').connects
   if (h !== null) return itemAt(work.hosts, h, '91:14').reach === 'Remote' &&
     task !== taskStart &&
@@ -138,7 +133,7 @@ export function losesConnection(work: Work_, r: number, task: string, interval: 
 
 /**
  * The on-fail that a demote inherits from the recurring monitors for the promoted role: the last value that is set and is not demote.
- * It is "" if there is none. (spec/policy/unpack/failures.mu:97)
+ * It is "" if there is none.
  */
 export function promotedMonitorOnFail(operations: List<Operation>): string {
   const policies = new List<string>(
@@ -152,18 +147,15 @@ export function promotedMonitorOnFail(operations: List<Operation>): string {
   return last(policies) ?? ''
 }
 
-/** The role that a resource should have after a failure. (spec/policy/unpack/failures.mu:110) */
+/** The role that a resource should have after a failure. */
 export function roleAfter(task: string, onFail: string): number {
   return onFail === 'stop' ? stopped : task === taskPromote ? unpromoted : started
 }
 
-/**
- * The total fail count of a resource on a node. For an anonymous clone it covers all instances.
- * (spec/policy/unpack/failures.mu:117)
- */
-export function failCountOn(work: Work_, r: number, h: number): Count {
+/** The total fail count of a resource on a node. For an anonymous clone it covers all instances. */
+export function failCountOn(work: SchedulerState, r: number, h: number): FailCountTotal {
   const resource = itemAt(work.resources, r, '118:18')
-  const matching = new List<Failures>(
+  const matching = new List<FailCountEntry>(
     itemAt(work.cib.nodes, h, '121:14').failures.items.filter(
       f => f.name === resource.name && (!resource.unique || f.number === resource.number)
     ),
@@ -172,17 +164,14 @@ export function failCountOn(work: Work_, r: number, h: number): Count {
   for (const f2 of matching.items) {
     count = plus(count, f2.count)
   }
-  return Count$({
+  return FailCountTotal$({
     count,
     last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '126:45'),
   })
 }
 
-/**
- * The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
- * (spec/policy/unpack/failures.mu:130)
- */
-export function failureTimeoutOf(work: Work_, r: number): number {
+/** The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it. */
+export function failureTimeoutOf(work: SchedulerState, r: number): number {
   const resource = itemAt(work.resources, r, '131:18')
   const ms: number = resource.pause > 0 ? resource.pause : durationValue(resource.meta, 'failure-timeout', 0)
   return div(int(ms + 500, '135:11'), 1000, '135:10')
@@ -190,9 +179,9 @@ export function failureTimeoutOf(work: Work_, r: number): number {
 
 /**
  * Whether a resource has reached its migration-threshold on a node. Except in bundles, the failures of the resources whose container
- * it is (`contents`) count too. (spec/policy/unpack/failures.mu:140)
+ * it is (`contents`) count too.
  */
-export function reachedThreshold(work: Work_, r: number, h: number): boolean {
+export function reachedThreshold(work: SchedulerState, r: number, h: number): boolean {
   const resource = itemAt(work.resources, r, '141:18')
   if (resource.threshold === 0 || resource.ignoresFailures) {
     return false
@@ -202,21 +191,18 @@ export function reachedThreshold(work: Work_, r: number, h: number): boolean {
   return count > 0 && count >= resource.threshold
 }
 
-/**
- * The fail count after applying failure-timeout. A failure with on-fail=block never expires.
- * (spec/policy/unpack/failures.mu:149)
- */
-export function unexpiredFailCount(work: Work_, r: number, h: number, timeout: number): Count {
+/** The fail count after applying failure-timeout. A failure with on-fail=block never expires. */
+export function unexpiredFailCount(work: SchedulerState, r: number, h: number, timeout: number): FailCountTotal {
   const all = failCountOn(work, r, h)
   const expired = timeout > 0 &&
     all.last > 0 &&
     work.cib.now > int(all.last + timeout, '152:53') &&
     !hasBlockingFailure(work, r, h)
-  return expired ? Count$({ count: 0, last: 0 }) : all
+  return expired ? FailCountTotal$({ count: 0, last: 0 }) : all
 }
 
-/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:157) */
-export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
+/** Whether an operation with on-fail=block has failed on the node. */
+export function hasBlockingFailure(work: SchedulerState, r: number, h: number): boolean {
   const blocking = new List<Operation>(
     itemAt(work.resources, r, '158:30').operations.items.filter(o => textValue(o.values, 'on-fail', '') === 'block'),
   )
@@ -227,18 +213,22 @@ export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
   )
 }
 
-/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:165) */
-export function historyOn(work: Work_, r: number, h: number): List<Outcome> {
+/** The operation history of a resource on a node, oldest first. */
+export function historyOn(work: SchedulerState, r: number, h: number): List<OpHistoryEntry> {
   const resource = itemAt(work.resources, r, '166:18')
   const p = itemAt(work.cib.nodes, h, '167:16').peer
-  if (p === null) return List.of<Outcome>()
+  if (p === null) return List.of<OpHistoryEntry>()
   const entries = first(
-    new List<List<Outcome>>(
+    new List<List<OpHistoryEntry>>(
       p.histories.items.filter(
         history => history.name === resource.name && (!resource.unique || history.number === resource.number)
       ).map(history => history.outcomes),
     ),
   )
   if (entries !== null) return entries
-  return List.of<Outcome>()
+  return List.of<OpHistoryEntry>()
 }
+
+// The serialised names, for programs that import them.
+export type Count = FailCountTotal
+export const CountShape = FailCountTotalShape

@@ -24,7 +24,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker, setOf } from '../../../src/core/value.ts'
 import { ensureAction, monitorKey, taskKey } from '../../policy/actions/actions.ts'
 import { addScore } from '../../policy/assign/node-scores.ts'
-import { type Cib, type History, type Outcome, type ResourceEntry, formerOperations } from '../../policy/cib.ts'
+import { type Cib, type History, type OpHistoryEntry, type ResourceEntry, formerOperations } from '../../policy/cib.ts'
 import {
   exitNotRunning,
   showsHealthy,
@@ -40,8 +40,8 @@ import {
 import { infinity } from '../../policy/scores.ts'
 import {
   type Resource,
-  WorkShape,
-  type Work_,
+  type SchedulerState,
+  SchedulerStateShape,
   activeNodeOf,
   allNamed,
   noIndices,
@@ -52,7 +52,7 @@ import {
   unknown_,
 } from '../../policy/state.ts'
 import { markActive } from '../../policy/unpack/migrations.ts'
-import { type Reading_, isProbe, unpackEntry } from '../../policy/unpack/operations.ts'
+import { type HistoryReplay, isProbe, unpackEntry } from '../../policy/unpack/operations.ts'
 import { applyOnFail, recoverFromOfflineNode } from '../../policy/unpack/recovery.ts'
 import {
   containerOf,
@@ -63,7 +63,7 @@ import {
   updateFromConnection,
 } from '../../policy/unpack/remotes.ts'
 import { unpackResource } from '../../policy/unpack/resources.ts'
-import { type Block, scoreValue } from '../../policy/values.ts'
+import { type NameValueSet, scoreValue } from '../../policy/values.ts'
 
 /**
  * Unpacks the operation history in the CIB's status section, to find each resource's current role, active nodes and failures.
@@ -74,17 +74,20 @@ import { type Block, scoreValue } from '../../policy/values.ts'
 const file = 'spec/policy/unpack/history.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** spec/policy/unpack/history.mu:116 */
-export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
+export type ResourceLookup = Rec & { readonly work: SchedulerState; readonly resource: number | null }
 
-export const FoundShape: RecordShape = {
+export const ResourceLookupShape: RecordShape = {
   kind: 'record',
   name: 'Found',
+  source: 'ResourceLookup',
   tag: false,
-  fields: [{ name: 'work', shape: WorkShape }, { name: 'resource', shape: { kind: 'option', of: { kind: 'int' } } }],
+  fields: [
+    { name: 'work', shape: SchedulerStateShape },
+    { name: 'resource', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
 }
 
-const Found$ = maker<Found>('work', 'resource')
+const ResourceLookup$ = maker<ResourceLookup>('work', 'resource')
 const ResourceEntry$ = maker<ResourceEntry>(
   'name',
   'sort',
@@ -96,14 +99,14 @@ const ResourceEntry$ = maker<ResourceEntry>(
   'meta',
   'operations',
 )
-const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
+const HistoryReplay$ = maker<HistoryReplay>('work', 'r', 'h', 'remedy', 'failure')
 
 /**
  * Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
- * locks are disabled. (spec/policy/unpack/history.mu:23)
+ * locks are disabled.
  */
-export function unpackHistory(work: Work_): Work_ {
-  let work2: Work_ = work
+export function unpackHistory(work: SchedulerState): SchedulerState {
+  let work2: SchedulerState = work
   let unread: List<number> = new List<number>(
     sortBy(indices(work2.cib.nodes).items, h => [scoreValue(itemAt(work2.hosts, h, '25:66').attributes, '#state', 0)]),
   )
@@ -138,15 +141,14 @@ export function unpackHistory(work: Work_): Work_ {
   return work2
 }
 
-/** Schedules a stop of a container on its current node. (spec/policy/unpack/history.mu:53) */
-export function stopContainer(work: Work_, container: number): Work_ {
+/** Schedules a stop of a container on its current node. */
+export function stopContainer(work: SchedulerState, container: number): SchedulerState {
   const h = activeNodeOf(work, container)
   if (h !== null) return ensureAction(work, container, taskKey('Stop'), h, false).work
   return work
 }
 
-/** spec/policy/unpack/history.mu:58 */
-export function unpackNodeHistory(given2: Work_, h: number): Work_ {
+export function unpackNodeHistory(given2: SchedulerState, h: number): SchedulerState {
   const p = itemAt(given2.cib.nodes, h, '58:77').peer
   if (p === null) return given2
   return unpackResourceHistories(
@@ -160,10 +162,9 @@ export function unpackNodeHistory(given2: Work_, h: number): Work_ {
 
 /**
  * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `markProbedStopped`).
- * (spec/policy/unpack/history.mu:69)
  */
-export function unpackResourceHistories(work: Work_, h: number, histories: List<History>): Work_ {
-  let work2: Work_ = work
+export function unpackResourceHistories(work: SchedulerState, h: number, histories: List<History>): SchedulerState {
+  let work2: SchedulerState = work
   let absent: List<number> = List.of<number>()
   const failing = setOf<string>(itemAt(work2.cib.nodes, h, '71:35').failures.items.map(f => f.name))
   for (const history of histories.items) {
@@ -184,19 +185,13 @@ export function unpackResourceHistories(work: Work_, h: number, histories: List<
   return work2
 }
 
-/**
- * Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
- * (spec/policy/unpack/history.mu:88)
- */
-export function isNegativeProbe(entries: List<Outcome>): boolean {
+/** Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster. */
+export function isNegativeProbe(entries: List<OpHistoryEntry>): boolean {
   return size(entries) === 1 &&
     entries.items.every(o => isProbe(o) && o.status === statusDone && o.code === exitNotRunning && !o.latest)
 }
 
-/**
- * Whether a negative probe would change nothing about a resource except to mark it as probed.
- * (spec/policy/unpack/history.mu:93)
- */
+/** Whether a negative probe would change nothing about a resource except to mark it as probed. */
 export function allowsFastPath(resource: Resource, history: History): boolean {
   return resource.sort === 'Primitive' &&
     resource.unique &&
@@ -207,8 +202,8 @@ export function allowsFastPath(resource: Resource, history: History): boolean {
     size(resource.contents) === 0
 }
 
-/** Marks the resources of the fast path as probed, in one pass. (spec/policy/unpack/history.mu:103) */
-export function markProbedStopped(given2: Work_): Work_ {
+/** Marks the resources of the fast path as probed, in one pass. */
+export function markProbedStopped(given2: SchedulerState): SchedulerState {
   const nodes = setOf<number>(
     indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '104:55').absent) !== 0),
   )
@@ -229,11 +224,8 @@ export function markProbedStopped(given2: Work_): Work_ {
   })
 }
 
-/**
- * Reads one resource's history on a node, and creates an orphan if no resource matches it.
- * (spec/policy/unpack/history.mu:119)
- */
-export function unpackResourceHistory(given2: Work_, h: number, history: History): Work_ {
+/** Reads one resource's history on a node, and creates an orphan if no resource matches it. */
+export function unpackResourceHistory(given2: SchedulerState, h: number, history: History): SchedulerState {
   const found = findResource(given2, h, history)
   const known = given(found.resource, it => it !== null ? found : createOrphan(found.work, history))
   const r = known.resource
@@ -241,11 +233,8 @@ export function unpackResourceHistory(given2: Work_, h: number, history: History
   return known.work
 }
 
-/**
- * The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number.
- * (spec/policy/unpack/history.mu:132)
- */
-export function findResource(work: Work_, h: number, history: History): Found {
+/** The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number. */
+export function findResource(work: SchedulerState, h: number, history: History): ResourceLookup {
   const named = new List<number>(
     allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '133:62').members) === 0),
   )
@@ -255,7 +244,7 @@ export function findResource(work: Work_, h: number, history: History): Found {
       itemAt(work.resources, anonymous, '138:15').bundle,
       it =>
         it !== null
-          ? Found$({
+          ? ResourceLookup$({
               work,
               resource: first(
                 new List<number>(
@@ -269,7 +258,7 @@ export function findResource(work: Work_, h: number, history: History): Found {
     ),
     history,
   )
-  return Found$({
+  return ResourceLookup$({
     work,
     resource: first(
       new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '149:74').number === history.number)),
@@ -277,12 +266,9 @@ export function findResource(work: Work_, h: number, history: History): Found {
   })
 }
 
-/**
- * Records the instance number that history uses, if it differs from the instance's own.
- * (spec/policy/unpack/history.mu:154)
- */
-export function recordHistoryNumber(given2: Found, history: History): Found {
-  let work: Work_ = given2.work
+/** Records the instance number that history uses, if it differs from the instance's own. */
+export function recordHistoryNumber(given2: ResourceLookup, history: History): ResourceLookup {
+  let work: SchedulerState = given2.work
   const r = given2.resource
   matched: {
     if (r !== null) {
@@ -310,16 +296,15 @@ export function recordHistoryNumber(given2: Found, history: History): Found {
       break matched
     }
   }
-  return Found$({ work, resource: given2.resource })
+  return ResourceLookup$({ work, resource: given2.resource })
 }
 
 /**
  * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
  * from the first inactive instance, or else from a new orphan instance. An orphan is also used for a second copy on one node, and
  * may be used on an offline or unclean node if the resource needs no fencing, so that the configured instance can start elsewhere.
- * (spec/policy/unpack/history.mu:166)
  */
-export function findAnonymousInstance(given2: Work_, clone: number, h: number, name2: string): Found {
+export function findAnonymousInstance(given2: SchedulerState, clone: number, h: number, name2: string): ResourceLookup {
   let inactive: number | null = null as number | null
   let here: number | null = null as number | null
   let isSecondCopy: boolean = false as boolean
@@ -358,7 +343,7 @@ export function findAnonymousInstance(given2: Work_, clone: number, h: number, n
           size(given2.hosts)
     : true
   if (!needsOrphan) {
-    return Found$({ work: given2, resource: chosen })
+    return ResourceLookup$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
     itemAt(given2.cib.resources, itemAt(given2.resources, clone, '195:35').entry, '195:15').members,
@@ -367,20 +352,19 @@ export function findAnonymousInstance(given2: Work_, clone: number, h: number, n
   )
   const made = size(given2.resources)
   const work = unpackResource(given2, entry, clone, size(itemAt(given2.resources, clone, '197:66').members), true)
-  return Found$({ work, resource: memberNamed(work, made, name2) })
+  return ResourceLookup$({ work, resource: memberNamed(work, made, name2) })
 }
 
 /**
  * Whether `findAnonymousInstance` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was
- * already `found`. (spec/policy/unpack/history.mu:203)
+ * already `found`.
  */
 export function canSkipInstance(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
     (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '205:81') !== h)
 }
 
-/** spec/policy/unpack/history.mu:207 */
-export function memberNamed(work: Work_, r: number, name2: string): number {
+export function memberNamed(work: SchedulerState, r: number, name2: string): number {
   return size(itemAt(work.resources, r, '208:6').members) === 0
     ? r
     : first(
@@ -393,8 +377,8 @@ export function memberNamed(work: Work_, r: number, name2: string): number {
         r
 }
 
-/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:212) */
-export function activeOrPendingNodes(work: Work_, r: number): List<number> {
+/** The nodes on which a resource is active or has a pending operation. */
+export function activeOrPendingNodes(work: SchedulerState, r: number): List<number> {
   return nested(
     () => {
       const resource = itemAt(work.resources, r, '213:18')
@@ -421,13 +405,13 @@ export function activeOrPendingNodes(work: Work_, r: number): List<number> {
 
 /**
  * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
- * stop-orphan-resources is false. (spec/policy/unpack/history.mu:227)
+ * stop-orphan-resources is false.
  */
-export function createOrphan(given2: Work_, history: History): Found {
+export function createOrphan(given2: SchedulerState, history: History): ResourceLookup {
   if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '228:49').members) !== 0)) {
-    return Found$({ work: given2, resource: null })
+    return ResourceLookup$({ work: given2, resource: null })
   }
-  let work: Work_ = given2
+  let work: SchedulerState = given2
   if (!has(work.entries, history.name)) {
     const key = history.name
     work = alter(work, { entries: put(work.entries, key, size(work.cib.resources)) })
@@ -451,10 +435,9 @@ export function createOrphan(given2: Work_, history: History): Found {
       resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '241:5'), { managed: false }), '241:5'),
     })
   }
-  return Found$({ work, resource: r2 })
+  return ResourceLookup$({ work, resource: r2 })
 }
 
-/** spec/policy/unpack/history.mu:246 */
 export function orphanEntry(cib: Cib, history: History): ResourceEntry {
   return ResourceEntry$({
     name: history.name,
@@ -464,22 +447,21 @@ export function orphanEntry(cib: Cib, history: History): ResourceEntry {
     class: history.class,
     provider: history.provider,
     type: history.type,
-    meta: List.of<Block>(),
+    meta: List.of<NameValueSet>(),
     operations: formerOperations(cib, history.name),
   })
 }
 
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
- * (spec/policy/unpack/history.mu:260)
  */
-export function replayHistory(work: Work_, r: number, h: number, history: History): Work_ {
-  let work2: Work_ = work
+export function replayHistory(work: SchedulerState, r: number, h: number, history: History): SchedulerState {
+  let work2: SchedulerState = work
   const before2 = itemAt(work2.resources, r, '261:16').role
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '262:3'), { role: unknown_ }), '262:3'),
   })
-  let replay: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
+  let replay: HistoryReplay = HistoryReplay$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
     replay = unpackEntry(replay, o)
   }
@@ -505,12 +487,14 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
   return work2
 }
 
-/**
- * Creates optional actions for the recurring monitors that have been running since the last start.
- * (spec/policy/unpack/history.mu:276)
- */
-export function recordActiveMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
-  let work2: Work_ = work
+/** Creates optional actions for the recurring monitors that have been running since the last start. */
+export function recordActiveMonitors(
+  work: SchedulerState,
+  r: number,
+  h: number,
+  entries: List<OpHistoryEntry>,
+): SchedulerState {
+  let work2: SchedulerState = work
   if (!itemAt(work2.hosts, h, '277:10').online) {
     return work2
   }
@@ -528,11 +512,8 @@ export function recordActiveMonitors(work: Work_, r: number, h: number, entries:
   return work2
 }
 
-/**
- * Whether a recurring operation is recorded as cancelled (execution status 1), without a later result.
- * (spec/policy/unpack/history.mu:292)
- */
-export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
+/** Whether a recurring operation is recorded as cancelled (execution status 1), without a later result. */
+export function isCancelled(entries: List<OpHistoryEntry>, o: OpHistoryEntry): boolean {
   return o.interval > 0 &&
     last(
       new List<number>(entries.items.filter(e => e.task === o.task && e.interval === o.interval).map(e => e.status)),
@@ -542,9 +523,9 @@ export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
 
 /**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/unpack/history.mu:297)
+ * monitor implies one.
  */
-export function lastStartIndex(entries: List<Outcome>): number {
+export function lastStartIndex(entries: List<OpHistoryEntry>): number {
   let stop: number = -1
   let start: number = -1
   let monitor: number = -1
@@ -569,10 +550,10 @@ export function lastStartIndex(entries: List<Outcome>): number {
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:320)
+ * On an unclean node, fencing replaces that recovery.
  */
-export function applyResourceState(work: Work_, r: number, h: number, onFail: string): Work_ {
-  let work2: Work_ = work
+export function applyResourceState(work: SchedulerState, r: number, h: number, onFail: string): SchedulerState {
+  let work2: SchedulerState = work
   const node = itemAt(work2.hosts, h, '321:14')
   const isActive = itemAt(work2.resources, r, '322:18').role > stopped
   if (itemAt(work2.resources, r, '323:6').role !== unknown_) {
@@ -650,10 +631,10 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/unpack/history.mu:358)
+ * count for the node of its container.
  */
-export function addNodePriority(work: Work_, r: number, h: number): Work_ {
-  let work2: Work_ = work
+export function addNodePriority(work: SchedulerState, r: number, h: number): SchedulerState {
+  let work2: SchedulerState = work
   const resource = itemAt(work2.resources, r, '359:18')
   if (resource.priority === 0) {
     return work2
@@ -681,23 +662,19 @@ export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   return work2
 }
 
-/** spec/policy/unpack/history.mu:370 */
-export function setRole(work: Work_, r: number, role: number): Work_ {
-  let work2: Work_ = work
+export function setRole(work: SchedulerState, r: number, role: number): SchedulerState {
+  let work2: SchedulerState = work
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '370:61'), { role }), '370:61'),
   })
   return work2
 }
 
-/**
- * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/unpack/history.mu:373)
- */
-export function markProbed(work: Work_, r: number, h: number): Work_ {
+/** Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too. */
+export function markProbed(work: SchedulerState, r: number, h: number): SchedulerState {
   return nested(
     () => {
-      let work2: Work_ = work
+      let work2: SchedulerState = work
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
@@ -717,3 +694,7 @@ export function markProbed(work: Work_, r: number, h: number): Work_ {
     '373:1',
   )
 }
+
+// The serialised names, for programs that import them.
+export type Found = ResourceLookup
+export const FoundShape = ResourceLookupShape

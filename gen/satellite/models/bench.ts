@@ -17,47 +17,48 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
-  type Report,
-  type Reported,
-  type Stance,
-  type Tell,
-  TellShape,
-  type Word,
-  WordShape,
+  type LegacyEntry,
+  type LegacyReport,
+  type ParentMessage,
+  ParentMessageShape,
+  type ParentMulticast,
+  ParentMulticastShape,
+  type SyncReport,
 } from '../../satellite/messages.ts'
 import {
   type Adopted,
   AdoptedShape,
-  type Ahead,
-  AheadShape,
   type Attached,
   AttachedShape,
-  type Debt,
   type Detached,
   DetachedShape,
-  type Down,
-  DownShape,
+  type Downstream,
+  DownstreamShape,
+  type GroupSnapshot,
+  GroupSnapshotShape,
   type Hello,
   HelloShape,
   type Leaving,
   LeavingShape,
   type Linked,
   LinkedShape,
-  type Mark,
-  MarkShape,
+  type MessageId,
+  MessageIdShape,
   type Missed,
   MissedShape,
+  type NumberedMessage,
+  NumberedMessageShape,
   type OlderParent,
   OlderParentShape,
   type Orphaned,
   OrphanedShape,
-  type Owes,
-  OwesShape,
+  type OutboxReport,
+  OutboxReportShape,
+  type OutboxState,
   type ParentLeft,
   ParentLeftShape,
-  type Place,
-  PlaceShape,
   type QuorumForwarded,
   QuorumForwardedShape,
   type Reached,
@@ -66,8 +67,6 @@ import {
   RelayedShape,
   type Release,
   ReleaseShape,
-  type Roster,
-  RosterShape,
   type SatelliteIdTaken,
   SatelliteIdTakenShape,
   type SatelliteLeft,
@@ -76,16 +75,18 @@ import {
   SatelliteLostShape,
   type SatellitesSteered,
   SatellitesSteeredShape,
-  type Saying,
-  SayingShape,
-  type Stamp,
-  StampShape,
-  type Taken,
-  TakenShape,
+  type SequenceNumber,
+  SequenceNumberShape,
+  type SessionRefused,
+  SessionRefusedShape,
+  type StaleEpoch,
+  StaleEpochShape,
   type Unlinked,
   UnlinkedShape,
-  type Up,
-  UpShape,
+  type Upstream,
+  UpstreamShape,
+  type Watermark,
+  WatermarkShape,
   type Welcome,
   WelcomeShape,
 } from '../../satellite/satellite.ts'
@@ -116,74 +117,65 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 
 const file = 'spec/satellite/models/bench.mu'
 
-/**
- * The messages of satellite/satellite, and the signals of both ends, in short.
- * (spec/satellite/models/bench.mu:16)
- */
+/** The messages of satellite/satellite, and the signals of both ends, in short. */
 export type BenchEvent =
-  | Rec & { readonly kind: 'Greets'; readonly epoch: Place }
+  | Rec & { readonly kind: 'Greets'; readonly epoch: SequenceNumber }
   | Rec & {
     readonly kind: 'Forwards'
-    readonly sequence: Place
+    readonly sequence: SequenceNumber
     readonly payload: Payload
     readonly sender: NodeId
     readonly number: number
   }
   | Rec & {
     readonly kind: 'Relays'
-    readonly sequence: Place
+    readonly sequence: SequenceNumber
     readonly payload: Payload
     readonly sender: NodeId
-    readonly id: Stamp
+    readonly id: MessageId
   }
   | Rec & {
     readonly kind: 'Snapshot'
-    readonly sequence: Place
+    readonly sequence: SequenceNumber
     readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
     readonly deliveredUpTo: number
     readonly gap: boolean
   }
-  | Rec & { readonly kind: 'Marks'; readonly sequence: Place }
+  | Rec & { readonly kind: 'Marks'; readonly sequence: SequenceNumber }
   | Rec & { readonly kind: 'Releases' }
   | Rec & {
     readonly kind: 'Outbox'
-    readonly firstEpoch: Place
+    readonly firstEpoch: SequenceNumber
     readonly acknowledged: number
-    readonly changes: List<Saying>
+    readonly changes: List<NumberedMessage>
   }
   | Rec & {
     readonly kind: 'Welcomes'
-    readonly epoch: Place
+    readonly epoch: SequenceNumber
     readonly incarnation: number
-    readonly last: Place | null
+    readonly last: SequenceNumber | null
     readonly processes: SortedSet<GroupPid>
   }
   | Rec & { readonly kind: 'Submits'; readonly number: number; readonly payload: Payload }
-  | Rec & { readonly kind: 'Refuses'; readonly epoch: Place }
-  | Rec & { readonly kind: 'IsAhead'; readonly epoch: Place; readonly reached: Place }
+  | Rec & { readonly kind: 'Refuses'; readonly epoch: SequenceNumber }
+  | Rec & { readonly kind: 'IsAhead'; readonly epoch: SequenceNumber; readonly reached: SequenceNumber }
   | Rec & { readonly kind: 'Departs' }
   | Rec & { readonly kind: 'Summarises'; readonly round: number }
   | Rec & { readonly kind: 'SendsTable'; readonly satellites: number; readonly complete: boolean }
   | Rec & { readonly kind: 'CastsBind'; readonly satellite: NodeId }
-  | Rec & { readonly kind: 'Casts'; readonly content: Word }
+  | Rec & { readonly kind: 'Casts'; readonly content: ParentMessage }
   | Rec & { readonly kind: 'Delivers'; readonly payload: Payload; readonly sender: NodeId }
   | Rec & { readonly kind: 'Answers'; readonly moving: SortedSet<NodeId>; readonly refusal: string }
   | Rec & { readonly kind: 'About'; readonly name: string; readonly node: NodeId }
   | Rec & { readonly kind: 'Signals'; readonly name: string }
 
-/** spec/satellite/models/bench.mu:42 */
 export type Transmit = Rec & { readonly kind: 'Transmit'; readonly event: BenchEvent }
 
-/** spec/satellite/models/bench.mu:43 */
 export type PeerReceived = Rec & { readonly kind: 'PeerReceived'; readonly event: BenchEvent }
 
-/** spec/satellite/models/bench.mu:44 */
 export type PeriodEnds = Rec & { readonly kind: 'PeriodEnds' }
 
-/**
- * Installs a ring at the parent, and completes the synchronisation of its services.
- * (spec/satellite/models/bench.mu:46)
- */
+/** Installs a ring at the parent, and completes the synchronisation of its services. */
 export type InstallRing = Rec & {
   readonly kind: 'InstallRing'
   readonly seq: number
@@ -191,18 +183,17 @@ export type InstallRing = Rec & {
   readonly quorate: boolean
 }
 
-/** spec/satellite/models/bench.mu:122 */
 export type Looped = Rec & { readonly kind: 'Looped'; readonly body: Payload }
 
 export const BenchEventShape: EnumShape = {
   kind: 'enum',
   name: 'BenchEvent',
   cases: [
-    { name: 'Greets', fields: [{ name: 'epoch', shape: PlaceShape }] },
+    { name: 'Greets', fields: [{ name: 'epoch', shape: SequenceNumberShape }] },
     {
       name: 'Forwards',
       fields: [
-        { name: 'sequence', shape: PlaceShape },
+        { name: 'sequence', shape: SequenceNumberShape },
         { name: 'payload', shape: PayloadShape },
         { name: 'sender', shape: { kind: 'node' } },
         { name: 'number', shape: { kind: 'int' } },
@@ -211,43 +202,46 @@ export const BenchEventShape: EnumShape = {
     {
       name: 'Relays',
       fields: [
-        { name: 'sequence', shape: PlaceShape },
+        { name: 'sequence', shape: SequenceNumberShape },
         { name: 'payload', shape: PayloadShape },
         { name: 'sender', shape: { kind: 'node' } },
-        { name: 'id', shape: StampShape },
+        { name: 'id', shape: MessageIdShape },
       ],
     },
     {
       name: 'Snapshot',
       fields: [
-        { name: 'sequence', shape: PlaceShape },
+        { name: 'sequence', shape: SequenceNumberShape },
         { name: 'processes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: GroupPidShape } } },
         { name: 'deliveredUpTo', shape: { kind: 'int' } },
         { name: 'gap', shape: { kind: 'bool' } },
       ],
     },
-    { name: 'Marks', fields: [{ name: 'sequence', shape: PlaceShape }] },
+    { name: 'Marks', fields: [{ name: 'sequence', shape: SequenceNumberShape }] },
     { name: 'Releases', fields: [] },
     {
       name: 'Outbox',
       fields: [
-        { name: 'firstEpoch', shape: PlaceShape },
+        { name: 'firstEpoch', shape: SequenceNumberShape },
         { name: 'acknowledged', shape: { kind: 'int' } },
-        { name: 'changes', shape: { kind: 'list', of: SayingShape } },
+        { name: 'changes', shape: { kind: 'list', of: NumberedMessageShape } },
       ],
     },
     {
       name: 'Welcomes',
       fields: [
-        { name: 'epoch', shape: PlaceShape },
+        { name: 'epoch', shape: SequenceNumberShape },
         { name: 'incarnation', shape: { kind: 'int' } },
-        { name: 'last', shape: { kind: 'option', of: PlaceShape } },
+        { name: 'last', shape: { kind: 'option', of: SequenceNumberShape } },
         { name: 'processes', shape: { kind: 'set', of: GroupPidShape } },
       ],
     },
     { name: 'Submits', fields: [{ name: 'number', shape: { kind: 'int' } }, { name: 'payload', shape: PayloadShape }] },
-    { name: 'Refuses', fields: [{ name: 'epoch', shape: PlaceShape }] },
-    { name: 'IsAhead', fields: [{ name: 'epoch', shape: PlaceShape }, { name: 'reached', shape: PlaceShape }] },
+    { name: 'Refuses', fields: [{ name: 'epoch', shape: SequenceNumberShape }] },
+    {
+      name: 'IsAhead',
+      fields: [{ name: 'epoch', shape: SequenceNumberShape }, { name: 'reached', shape: SequenceNumberShape }],
+    },
     { name: 'Departs', fields: [] },
     { name: 'Summarises', fields: [{ name: 'round', shape: { kind: 'int' } }] },
     {
@@ -255,7 +249,7 @@ export const BenchEventShape: EnumShape = {
       fields: [{ name: 'satellites', shape: { kind: 'int' } }, { name: 'complete', shape: { kind: 'bool' } }],
     },
     { name: 'CastsBind', fields: [{ name: 'satellite', shape: { kind: 'node' } }] },
-    { name: 'Casts', fields: [{ name: 'content', shape: WordShape }] },
+    { name: 'Casts', fields: [{ name: 'content', shape: ParentMessageShape }] },
     {
       name: 'Delivers',
       fields: [{ name: 'payload', shape: PayloadShape }, { name: 'sender', shape: { kind: 'node' } }],
@@ -307,13 +301,13 @@ export const LoopedShape: RecordShape = {
 }
 
 const Ring$ = maker<Ring>('rep', 'seq')
-const Place$ = maker<Place>('ring', 'index', 'part')
-const Stamp$ = maker<Stamp>('born', 'number')
+const SequenceNumber$ = maker<SequenceNumber>('ring', 'index', 'part')
+const MessageId$ = maker<MessageId>('born', 'number')
 const GroupPid$ = maker<GroupPid>('group', 'pid')
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
-const Stance$ = maker<Stance>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
-const Report$ = maker<Report>('quorate', 'at', 'heard', 'keeps', 'known')
-const Standing$ = maker<Word>('kind', 'ring', 'report')
+const SyncReport$ = maker<SyncReport>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
+const LegacyReport$ = maker<LegacyReport>('quorate', 'at', 'heard', 'keeps', 'known')
+const LegacySync$ = maker<ParentMessage>('kind', 'ring', 'report')
 const Greets$ = maker<BenchEvent>('kind', 'epoch')
 const PeerReceived$ = maker<PeerReceived>('kind', 'event')
 const Outbox$ = maker<BenchEvent>('kind', 'firstEpoch', 'acknowledged', 'changes')
@@ -328,18 +322,18 @@ const Refuses$ = maker<BenchEvent>('kind', 'epoch')
 const IsAhead$ = maker<BenchEvent>('kind', 'epoch', 'reached')
 const Departs$ = maker<BenchEvent>('kind')
 const Hello$ = maker<Hello>('kind', 'bond')
-const Down$ = maker<Down>('kind', 'place', 'payload', 'from', 'number')
+const Downstream$ = maker<Downstream>('kind', 'place', 'payload', 'from', 'number')
 const Relayed$ = maker<Relayed>('kind', 'place', 'payload', 'from', 'stamp')
-const Roster$ = maker<Roster>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
-const Mark$ = maker<Mark>('kind', 'place')
+const GroupSnapshot$ = maker<GroupSnapshot>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
+const Watermark$ = maker<Watermark>('kind', 'place')
 const Release$ = maker<Release>('kind')
-const Debt$ = maker<Debt>('born', 'settled', 'changes')
-const Owes$ = maker<Owes>('kind', 'debt')
+const OutboxState$ = maker<OutboxState>('born', 'settled', 'changes')
+const OutboxReport$ = maker<OutboxReport>('kind', 'debt')
 const Welcome$ = maker<Welcome>('kind', 'bond', 'life', 'last', 'own')
-const Saying$ = maker<Saying>('number', 'payload')
-const Up$ = maker<Up>('kind', 'saying')
-const Taken$ = maker<Taken>('kind', 'bond')
-const Ahead$ = maker<Ahead>('kind', 'bond', 'reached')
+const NumberedMessage$ = maker<NumberedMessage>('number', 'payload')
+const Upstream$ = maker<Upstream>('kind', 'saying')
+const SessionRefused$ = maker<SessionRefused>('kind', 'bond')
+const StaleEpoch$ = maker<StaleEpoch>('kind', 'bond', 'reached')
 const Leaving$ = maker<Leaving>('kind')
 const Looped$ = maker<Looped>('kind', 'body')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
@@ -358,39 +352,34 @@ const Answers$ = maker<BenchEvent>('kind', 'moving', 'refusal')
 const About$ = maker<BenchEvent>('kind', 'name', 'node')
 const Signals$ = maker<BenchEvent>('kind', 'name')
 
-/** spec/satellite/models/bench.mu:48 */
 export function ringId(seq: number): Ring {
   return Ring$({ rep: 1, seq })
 }
 
-/** spec/satellite/models/bench.mu:49 */
-export function pos(seq: number, index: number): Place {
-  return Place$({ ring: ringId(seq), index, part: null })
+export function pos(seq: number, index: number): SequenceNumber {
+  return SequenceNumber$({ ring: ringId(seq), index, part: null })
 }
 
-/** The id of a message from a satellite that the first claim has adopted. (spec/satellite/models/bench.mu:51) */
-export function messageNumber(number2: number): Stamp {
-  return Stamp$({ born: pos(1, 2), number: number2 })
+/** The id of a message from a satellite that the first claim has adopted. */
+export function messageNumber(number2: number): MessageId {
+  return MessageId$({ born: pos(1, 2), number: number2 })
 }
 
-/** spec/satellite/models/bench.mu:52 */
 export function anyParent(satellites: List<NodeId>): SortedMap<NodeId, List<NodeId>> {
   return mapOf<NodeId, List<NodeId>>(satellites.items.map(s => [s, List.of<NodeId>()] as const))
 }
 
-/** spec/satellite/models/bench.mu:53 */
 export function inGroup(group: string): SortedSet<GroupPid> {
   return setOf<GroupPid>([GroupPid$({ group, pid: 1 })])
 }
 
-/** spec/satellite/models/bench.mu:54 */
 export function bytesTo(group: string, bytes: number): Payload {
   return GroupMcast$({ kind: 'GroupMcast', group, pid: 1, body: '', size: bytes })
 }
 
-/** The report of parent 2 when it has just started. (spec/satellite/models/bench.mu:57) */
-export function newcomer(): Stance {
-  return Stance$({
+/** The report of parent 2 when it has just started. */
+export function newcomer(): SyncReport {
+  return SyncReport$({
     quorate: true,
     at: pos(0, 0),
     intact: false,
@@ -402,12 +391,17 @@ export function newcomer(): Stance {
   })
 }
 
-/** spec/satellite/models/bench.mu:69 */
-export function legacy(seq: number, at2: Place, quorate: boolean): Word {
-  return Standing$({
+export function legacy(seq: number, at2: SequenceNumber, quorate: boolean): ParentMessage {
+  return LegacySync$({
     kind: 'Standing',
     ring: ringId(seq),
-    report: Report$({ quorate, at: at2, heard: at2, keeps: emptySet<NodeId>(), known: emptyMap<NodeId, Reported>() }),
+    report: LegacyReport$({
+      quorate,
+      at: at2,
+      heard: at2,
+      keeps: emptySet<NodeId>(),
+      known: emptyMap<NodeId, LegacyEntry>(),
+    }),
   })
 }
 
@@ -447,44 +441,40 @@ function reactOfBenchPeer(name: string): Reaction<BenchPeerWork> {
     .with('start', () => () => {})
     .with('Transmit', () => (x, { body }) => onTransmit(x, body as Transmit))
     .with('Hello', () => (x, { body }) => onHello(x, body as Hello))
-    .with('Down', () => (x, { body }) => onDown(x, body as Down))
+    .with('Down', () => (x, { body }) => onDownstream(x, body as Downstream))
     .with('Relayed', () => (x, { body }) => onRelayed(x, body as Relayed))
-    .with('Roster', () => (x, { body }) => onRoster(x, body as Roster))
-    .with('Mark', () => (x, { body }) => onMark(x, body as Mark))
+    .with('Roster', () => (x, { body }) => onGroupSnapshot(x, body as GroupSnapshot))
+    .with('Mark', () => (x, { body }) => onWatermark(x, body as Watermark))
     .with('Release', () => x => onRelease(x))
-    .with('Owes', () => (x, { body }) => onOwes(x, body as Owes))
+    .with('Owes', () => (x, { body }) => onOutboxReport(x, body as OutboxReport))
     .with('Welcome', () => (x, { body }) => onWelcome(x, body as Welcome))
-    .with('Up', () => (x, { body }) => onUp(x, body as Up))
-    .with('Taken', () => (x, { body }) => onTaken(x, body as Taken))
-    .with('Ahead', () => (x, { body }) => onAhead(x, body as Ahead))
+    .with('Up', () => (x, { body }) => onUpstream(x, body as Upstream))
+    .with('Taken', () => (x, { body }) => onSessionRefused(x, body as SessionRefused))
+    .with('Ahead', () => (x, { body }) => onStaleEpoch(x, body as StaleEpoch))
     .with('Leaving', () => x => onLeaving(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/bench.mu:80 */
 function onTransmit(x: BenchPeerWork, { event }: Transmit): void {
   transmit(x, event)
 }
 
-/** spec/satellite/models/bench.mu:98 */
 function onHello(x: BenchPeerWork, { bond: epoch }: Hello): void {
   const { config, self, state } = x
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Greets$({ kind: 'Greets', epoch }) }))
   if (!x.asked(0, has(config.willing, self) && !state.greeted)) return x.refuse(0) // the scenario answers
   state.greeted = x.wrote(1, true)
-  transmit(x, Outbox$({ kind: 'Outbox', firstEpoch: epoch, acknowledged: 0, changes: List.of<Saying>() }))
+  transmit(x, Outbox$({ kind: 'Outbox', firstEpoch: epoch, acknowledged: 0, changes: List.of<NumberedMessage>() }))
   transmit(x, Welcomes$({ kind: 'Welcomes', epoch, incarnation: 1, last: null, processes: emptySet<GroupPid>() }))
 }
 
-/** spec/satellite/models/bench.mu:105 */
-function onDown(x: BenchPeerWork, m: Down): void {
+function onDownstream(x: BenchPeerWork, m: Downstream): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
     event: Forwards$({ kind: 'Forwards', sequence: m.place, payload: m.payload, sender: m.from, number: m.number }),
   }))
 }
 
-/** spec/satellite/models/bench.mu:106 */
 function onRelayed(x: BenchPeerWork, m: Relayed): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
@@ -492,8 +482,7 @@ function onRelayed(x: BenchPeerWork, m: Relayed): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:107 */
-function onRoster(x: BenchPeerWork, m: Roster): void {
+function onGroupSnapshot(x: BenchPeerWork, m: GroupSnapshot): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
     event: Snapshot$({
@@ -506,25 +495,21 @@ function onRoster(x: BenchPeerWork, m: Roster): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:110 */
-function onMark(x: BenchPeerWork, { place: sequence }: Mark): void {
+function onWatermark(x: BenchPeerWork, { place: sequence }: Watermark): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Marks$({ kind: 'Marks', sequence }) }))
 }
 
-/** spec/satellite/models/bench.mu:111 */
 function onRelease(x: BenchPeerWork): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Releases$({ kind: 'Releases' }) }))
 }
 
-/** spec/satellite/models/bench.mu:112 */
-function onOwes(x: BenchPeerWork, { debt: outbox }: Owes): void {
+function onOutboxReport(x: BenchPeerWork, { debt: outbox }: OutboxReport): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
     event: Outbox$({ kind: 'Outbox', firstEpoch: outbox.born, acknowledged: outbox.settled, changes: outbox.changes }),
   }))
 }
 
-/** spec/satellite/models/bench.mu:115 */
 function onWelcome(x: BenchPeerWork, m: Welcome): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
@@ -532,30 +517,25 @@ function onWelcome(x: BenchPeerWork, m: Welcome): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:116 */
-function onUp(x: BenchPeerWork, { saying: numbered }: Up): void {
+function onUpstream(x: BenchPeerWork, { saying: numbered }: Upstream): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
     event: Submits$({ kind: 'Submits', number: numbered.number, payload: numbered.payload }),
   }))
 }
 
-/** spec/satellite/models/bench.mu:117 */
-function onTaken(x: BenchPeerWork, { bond: epoch }: Taken): void {
+function onSessionRefused(x: BenchPeerWork, { bond: epoch }: SessionRefused): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Refuses$({ kind: 'Refuses', epoch }) }))
 }
 
-/** spec/satellite/models/bench.mu:118 */
-function onAhead(x: BenchPeerWork, { bond: epoch, reached }: Ahead): void {
+function onStaleEpoch(x: BenchPeerWork, { bond: epoch, reached }: StaleEpoch): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: IsAhead$({ kind: 'IsAhead', epoch, reached }) }))
 }
 
-/** spec/satellite/models/bench.mu:119 */
 function onLeaving(x: BenchPeerWork): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Departs$({ kind: 'Departs' }) }))
 }
 
-/** spec/satellite/models/bench.mu:81 */
 function transmit(x: BenchPeerWork, event: BenchEvent): void {
   const { self } = x
   if (event.kind === 'Greets') {
@@ -563,14 +543,14 @@ function transmit(x: BenchPeerWork, event: BenchEvent): void {
     x.send(Hello$({ kind: 'Hello', bond: epoch }), 1)
   } else if (event.kind === 'Forwards') {
     const { sequence, payload, sender, number: number2 } = event
-    x.send(Down$({ kind: 'Down', place: sequence, payload, from: sender, number: number2 }), 1)
+    x.send(Downstream$({ kind: 'Down', place: sequence, payload, from: sender, number: number2 }), 1)
   } else if (event.kind === 'Relays') {
     const { sequence: sequence2, payload: payload2, sender: sender2, id } = event
     x.send(Relayed$({ kind: 'Relayed', place: sequence2, payload: payload2, from: sender2, stamp: id }), 1)
   } else if (event.kind === 'Snapshot') {
     const { sequence: at2, processes, deliveredUpTo: upTo, gap } = event
     x.send(
-      Roster$({
+      GroupSnapshot$({
         kind: 'Roster',
         place: at2,
         ring: at2.ring,
@@ -583,24 +563,24 @@ function transmit(x: BenchPeerWork, event: BenchEvent): void {
     )
   } else if (event.kind === 'Marks') {
     const { sequence: sequence3 } = event
-    x.send(Mark$({ kind: 'Mark', place: sequence3 }), 1)
+    x.send(Watermark$({ kind: 'Mark', place: sequence3 }), 1)
   } else if (event.kind === 'Releases') {
     x.send(Release$({ kind: 'Release' }), 1)
   } else if (event.kind === 'Outbox') {
     const { firstEpoch: epoch2, acknowledged, changes } = event
-    x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: epoch2, settled: acknowledged, changes }) }), 1)
+    x.send(OutboxReport$({ kind: 'Owes', debt: OutboxState$({ born: epoch2, settled: acknowledged, changes }) }), 1)
   } else if (event.kind === 'Welcomes') {
     const { epoch: epoch3, incarnation, last: last2, processes: processes2 } = event
     x.send(Welcome$({ kind: 'Welcome', bond: epoch3, life: incarnation, last: last2, own: processes2 }), 1)
   } else if (event.kind === 'Submits') {
     const { number: number3, payload: payload3 } = event
-    x.send(Up$({ kind: 'Up', saying: Saying$({ number: number3, payload: payload3 }) }), 1)
+    x.send(Upstream$({ kind: 'Up', saying: NumberedMessage$({ number: number3, payload: payload3 }) }), 1)
   } else if (event.kind === 'Refuses') {
     const { epoch: epoch4 } = event
-    x.send(Taken$({ kind: 'Taken', bond: epoch4 }), 1)
+    x.send(SessionRefused$({ kind: 'Taken', bond: epoch4 }), 1)
   } else if (event.kind === 'IsAhead') {
     const { epoch: epoch5, reached } = event
-    x.send(Ahead$({ kind: 'Ahead', bond: epoch5, reached }), 1)
+    x.send(StaleEpoch$({ kind: 'Ahead', bond: epoch5, reached }), 1)
   } else if (event.kind === 'Departs') {
     x.send(Leaving$({ kind: 'Leaving' }), 1)
   } else {
@@ -632,47 +612,57 @@ const rulesOfBenchPeer: Rules<BenchPeerConfig, BenchPeerState> = {
   draft: (before, write) => produce<BenchPeerState, Open<BenchPeerState>>(before, write),
 }
 
-/** spec/satellite/models/bench.mu:72 */
 export const BenchPeer: Machine<BenchPeerConfig, BenchPeerState, {
   hears: Transmit,
   emits: PeerReceived,
-  messages: Hello | Down | Relayed | Roster | Mark | Release | Owes | Welcome | Up | Taken | Ahead | Leaving,
+  messages: Hello
+    | Downstream
+    | Relayed
+    | GroupSnapshot
+    | Watermark
+    | Release
+    | OutboxReport
+    | Welcome
+    | Upstream
+    | SessionRefused
+    | StaleEpoch
+    | Leaving,
 }> = {
   kind: 'machine',
   name: 'BenchPeer',
   module: 'satellite/models/bench',
-  hash: 'ae939a398730ed9a998835e5be2336d635d363ca3b145188f7c4df9cf6c80378',
+  hash: $hashes['satellite/models/bench.BenchPeer'],
   config: settingsOfBenchPeer.fields,
   phases: [],
   state: rulesOfBenchPeer.state,
   timers: [],
   receives: [
     HelloShape,
-    DownShape,
+    DownstreamShape,
     RelayedShape,
-    RosterShape,
-    MarkShape,
+    GroupSnapshotShape,
+    WatermarkShape,
     ReleaseShape,
-    OwesShape,
+    OutboxReportShape,
     WelcomeShape,
-    UpShape,
-    TakenShape,
-    AheadShape,
+    UpstreamShape,
+    SessionRefusedShape,
+    StaleEpochShape,
     LeavingShape,
   ],
   hears: [TransmitShape],
   sends: [
     HelloShape,
-    DownShape,
+    DownstreamShape,
     RelayedShape,
-    RosterShape,
-    MarkShape,
+    GroupSnapshotShape,
+    WatermarkShape,
     ReleaseShape,
-    OwesShape,
+    OutboxReportShape,
     WelcomeShape,
-    UpShape,
-    TakenShape,
-    AheadShape,
+    UpstreamShape,
+    SessionRefusedShape,
+    StaleEpochShape,
     LeavingShape,
   ],
   emits: [PeerReceivedShape],
@@ -718,30 +708,25 @@ function reactOfBenchRing(name: string): Reaction<BenchRingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/bench.mu:126 */
 function onStart(x: BenchRingWork): void {
   const { self } = x
   install(x, 1, setOf<NodeId>([self]), true)
 }
 
-/** spec/satellite/models/bench.mu:127 */
 function onInstallRing(x: BenchRingWork, { seq, members, quorate }: InstallRing): void {
   install(x, seq, members, quorate)
 }
 
-/** spec/satellite/models/bench.mu:134 */
 function onMulticast(x: BenchRingWork, { payload }: Multicast): void {
   const { self } = x
   x.send(Looped$({ kind: 'Looped', body: payload }), self)
 }
 
-/** spec/satellite/models/bench.mu:135 */
 function onLooped(x: BenchRingWork, { body: body2 }: Looped): void {
   const { self } = x
   x.emit(Deliver$({ kind: 'Deliver', payload: body2, from: self }))
 }
 
-/** spec/satellite/models/bench.mu:128 */
 function install(x: BenchRingWork, seq: number, members: SortedSet<NodeId>, quorate: boolean): void {
   const { self } = x
   x.emit(Transitional$({ kind: 'Transitional', ring: ringId(seq), members: setOf<NodeId>([self]) }))
@@ -767,7 +752,6 @@ const rulesOfBenchRing: Rules<BenchRingConfig, BenchRingState> = {
 
 /**
  * The ring below the parent. It begins with the parent alone and quorate, and delivers the parent's own multicasts to it.
- * (spec/satellite/models/bench.mu:125)
  */
 export const BenchRing: Machine<BenchRingConfig, BenchRingState, {
   hears: InstallRing | Multicast,
@@ -777,7 +761,7 @@ export const BenchRing: Machine<BenchRingConfig, BenchRingState, {
   kind: 'machine',
   name: 'BenchRing',
   module: 'satellite/models/bench',
-  hash: '8ba489cd71fbe2ca6523ea3b5b7a5b9bbe87d87db0f6dda1b5066f3ffcd4cfda',
+  hash: $hashes['satellite/models/bench.BenchRing'],
   config: settingsOfBenchRing.fields,
   phases: [],
   state: rulesOfBenchRing.state,
@@ -828,12 +812,10 @@ function reactOfBenchClock(name: string): Reaction<BenchClockWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/bench.mu:140 */
 function onStartOfBenchClock(x: BenchClockWork): void {
   x.arm(period, 99)
 }
 
-/** spec/satellite/models/bench.mu:141 */
 function onPeriod(x: BenchClockWork): void {
   x.emit(PeriodEnds$({ kind: 'PeriodEnds' }))
   x.arm(period, 100)
@@ -854,7 +836,6 @@ const rulesOfBenchClock: Rules<BenchClockConfig, BenchClockState> = {
   draft: (before, write) => produce<BenchClockState, Open<BenchClockState>>(before, write),
 }
 
-/** spec/satellite/models/bench.mu:138 */
 export const BenchClock: Machine<BenchClockConfig, BenchClockState, {
   hears: never,
   emits: PeriodEnds,
@@ -863,7 +844,7 @@ export const BenchClock: Machine<BenchClockConfig, BenchClockState, {
   kind: 'machine',
   name: 'BenchClock',
   module: 'satellite/models/bench',
-  hash: '865dc9e67987e36907fbb6e8c14034ba4cf8fe29a91e1cbd3d587633a92ee984',
+  hash: $hashes['satellite/models/bench.BenchClock'],
   config: settingsOfBenchClock.fields,
   phases: [],
   state: rulesOfBenchClock.state,
@@ -919,7 +900,7 @@ function reactOfTranscript(name: string): Reaction<TranscriptWork> {
     .with('start', () => () => {})
     .with('PeriodEnds', () => (x, { at }) => onPeriodEnds(x, at))
     .with('PeerReceived', () => (x, { body, at }) => onPeerReceived(x, body as PeerReceived, at))
-    .with('Tell', () => (x, { body, at }) => onTell(x, body as Tell, at))
+    .with('Tell', () => (x, { body, at }) => onParentMulticast(x, body as ParentMulticast, at))
     .with('Deliver', () => (x, { body, at }) => onDeliver(x, body as Deliver, at))
     .with('SatellitesSteered', () => (x, { body, at }) => onSatellitesSteered(x, body as SatellitesSteered, at))
     .with('Adopted', () => (x, { body, at }) => onAdopted(x, body as Adopted, at))
@@ -943,20 +924,17 @@ function reactOfTranscript(name: string): Reaction<TranscriptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/bench.mu:156 */
 function onPeriodEnds(x: TranscriptWork, node: NodeId): void {
   const { state } = x
   state.recent = x.wrote(2, state.current)
   state.current = x.wrote(3, emptyMap<NodeId, List<BenchEvent>>())
 }
 
-/** spec/satellite/models/bench.mu:160 */
 function onPeerReceived(x: TranscriptWork, { event }: PeerReceived, node: NodeId): void {
   note(x, node, event)
 }
 
-/** spec/satellite/models/bench.mu:161 */
-function onTell(x: TranscriptWork, { word: content }: Tell, node: NodeId): void {
+function onParentMulticast(x: TranscriptWork, { word: content }: ParentMulticast, node: NodeId): void {
   if (content.kind === 'Brings') {
     const { round: round2 } = content
     note(x, node, Summarises$({ kind: 'Summarises', round: round2 }))
@@ -971,120 +949,96 @@ function onTell(x: TranscriptWork, { word: content }: Tell, node: NodeId): void 
   }
 }
 
-/** spec/satellite/models/bench.mu:169 */
 function onDeliver(x: TranscriptWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   if (x.asked(4, !(payload.kind === 'GroupMcast' && payload.group === 'muster-satellites'))) {
     note(x, node, Delivers$({ kind: 'Delivers', payload, sender: from2 }))
   }
 }
 
-/** spec/satellite/models/bench.mu:174 */
 function onSatellitesSteered(x: TranscriptWork, { moving, refusal }: SatellitesSteered, node: NodeId): void {
   note(x, node, Answers$({ kind: 'Answers', moving, refusal: refusal ?? '' }))
 }
 
-/** spec/satellite/models/bench.mu:175 */
 function onAdopted(x: TranscriptWork, { satellite }: Adopted, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'adopted', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:176 */
 function onOrphaned(x: TranscriptWork, { satellite }: Orphaned, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'orphaned', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:177 */
 function onSatelliteLost(x: TranscriptWork, { satellite }: SatelliteLost, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'lost', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:178 */
 function onSatelliteLeft(x: TranscriptWork, { satellite }: SatelliteLeft, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'left', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:179 */
 function onLinked(x: TranscriptWork, { satellite }: Linked, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'linked', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:180 */
 function onUnlinked(x: TranscriptWork, { satellite }: Unlinked, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'unlinked', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:181 */
 function onSatelliteIdTaken(x: TranscriptWork, { satellite }: SatelliteIdTaken, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'id taken', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:182 */
 function onOlderParent(x: TranscriptWork, { node: older }: OlderParent, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'older', node: older }))
 }
 
-/** spec/satellite/models/bench.mu:183 */
 function onAttached(x: TranscriptWork, { parent }: Attached, node: NodeId): void {
   const { state } = x
   state.isSatellite = x.wrote(5, true)
   note(x, node, About$({ kind: 'About', name: 'attached', node: parent }))
 }
 
-/** spec/satellite/models/bench.mu:187 */
 function onDetached(x: TranscriptWork, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: 'detached' }))
 }
 
-/** spec/satellite/models/bench.mu:188 */
 function onQuorumForwarded(x: TranscriptWork, { verdict }: QuorumForwarded, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: verdict.quorate ? 'quorate' : 'inquorate' }))
 }
 
-/** spec/satellite/models/bench.mu:191 */
 function onReached(x: TranscriptWork, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: 'reached' }))
 }
 
-/** spec/satellite/models/bench.mu:192 */
 function onMissed(x: TranscriptWork, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: 'missed' }))
 }
 
-/** spec/satellite/models/bench.mu:193 */
 function onParentLeft(x: TranscriptWork, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: 'left' }))
 }
 
-/** spec/satellite/models/bench.mu:198 */
 function onTransitional(x: TranscriptWork, node: NodeId): void {
   presents(x, node, 'transitional')
 }
 
-/** spec/satellite/models/bench.mu:199 */
 function onRegular(x: TranscriptWork, node: NodeId): void {
   presents(x, node, 'regular')
 }
 
-/** spec/satellite/models/bench.mu:200 */
 function onActivate(x: TranscriptWork, { service }: Activate, node: NodeId): void {
   presents(x, node, service === 2 ? 'groups' : 'other')
 }
 
-/** spec/satellite/models/bench.mu:201 */
 function onSyncDone(x: TranscriptWork, node: NodeId): void {
   presents(x, node, 'synchronised')
 }
 
-/** spec/satellite/models/bench.mu:153 */
 function note(x: TranscriptWork, node: NodeId, event: BenchEvent): void {
   const { state } = x
   state.current = x.wrote(0, put(state.current, node, append(get(state.current, node) ?? List.of<BenchEvent>(), event)))
 }
 
-/**
- * These signals present a snapshot to a satellite's CPG service. At a parent they are inputs.
- * (spec/satellite/models/bench.mu:195)
- */
+/** These signals present a snapshot to a satellite's CPG service. At a parent they are inputs. */
 function presents(x: TranscriptWork, node: NodeId, name2: string): void {
   const { state } = x
   if (x.asked(1, state.isSatellite)) {
@@ -1126,12 +1080,11 @@ const rulesOfTranscript: Rules<TranscriptConfig, TranscriptState> = {
   draft: (before, write) => produce<TranscriptState, Open<TranscriptState>>(before, write),
 }
 
-/** spec/satellite/models/bench.mu:147 */
 export const Transcript: Machine<TranscriptConfig, TranscriptState> = {
   kind: 'monitor',
   name: 'Transcript',
   module: 'satellite/models/bench',
-  hash: '9e8c127005ea7e5e2d8af486620312c00ee45d7e864658de329dd3b98408da7b',
+  hash: $hashes['satellite/models/bench.Transcript'],
   config: settingsOfTranscript.fields,
   phases: [],
   state: rulesOfTranscript.state,
@@ -1140,7 +1093,7 @@ export const Transcript: Machine<TranscriptConfig, TranscriptState> = {
   hears: [
     PeriodEndsShape,
     PeerReceivedShape,
-    TellShape,
+    ParentMulticastShape,
     DeliverShape,
     SatellitesSteeredShape,
     AdoptedShape,

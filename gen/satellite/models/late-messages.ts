@@ -18,11 +18,12 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Hello,
   HelloShape,
-  type Place,
-  PlaceShape,
+  type SequenceNumber,
+  SequenceNumberShape,
   type Welcome,
   WelcomeShape,
 } from '../../satellite/satellite.ts'
@@ -38,10 +39,7 @@ import {
 const file = 'spec/satellite/models/late-messages.mu'
 const { $oneOf } = partialOps(file)
 
-/**
- * The `Hello` of any earlier session of this parent arrives, even of an earlier daemon.
- * (spec/satellite/models/late-messages.mu:13)
- */
+/** The `Hello` of any earlier session of this parent arrives, even of an earlier daemon. */
 export type RepeatHello = Rec & { readonly kind: 'RepeatHello'; readonly satellite: NodeId }
 
 export const RepeatHelloShape: RecordShape = {
@@ -56,8 +54,8 @@ const Hello$ = maker<Hello>('kind', 'bond')
 export interface OldSessionsConfig {}
 
 export interface OldSessionsState {
-  readonly epochs: SortedSet<Place>
-  readonly repeated: Place | null
+  readonly epochs: SortedSet<SequenceNumber>
+  readonly repeated: SequenceNumber | null
   readonly armed: SortedSet<Named>
 }
 
@@ -68,7 +66,7 @@ type OldSessionsWork = Work<OldSessionsConfig, OldSessionsState>
 /** The state before `start`. */
 function fresh(): OldSessionsState {
   return {
-    epochs: emptySet<Place>(),
+    epochs: emptySet<SequenceNumber>(),
     repeated: null,
     armed: emptySet(),
   }
@@ -92,17 +90,15 @@ function react(name: string): Reaction<OldSessionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/late-messages.mu:22 */
 function onWelcome(x: OldSessionsWork, { bond: epoch }: Welcome): void {
   const { state } = x
-  state.epochs = x.wrote(0, union(state.epochs, setOf<Place>([epoch])))
+  state.epochs = x.wrote(0, union(state.epochs, setOf<SequenceNumber>([epoch])))
 }
 
-/** spec/satellite/models/late-messages.mu:23 */
 function onRepeatHello(x: OldSessionsWork, { satellite }: RepeatHello): void {
   const { state } = x
   if (!x.asked(1, size(state.epochs) !== 0)) return x.refuse(1) // this parent has had no session
-  state.repeated = x.wrote(2, $oneOf(setOf<Place | null>(state.epochs.items.map(epoch => epoch)), '25:17'))
+  state.repeated = x.wrote(2, $oneOf(setOf<SequenceNumber | null>(state.epochs.items.map(epoch => epoch)), '25:17'))
   const epoch2 = state.repeated
   if (epoch2 !== null) {
     x.send(Hello$({ kind: 'Hello', bond: epoch2 }), satellite)
@@ -123,15 +119,14 @@ const sites: readonly Site[] = [
 
 const rules: Rules<OldSessionsConfig, OldSessionsState> = {
   state: [
-    { name: 'epochs', shape: { kind: 'set', of: PlaceShape }, durable: true },
-    { name: 'repeated', shape: { kind: 'option', of: PlaceShape }, durable: false },
+    { name: 'epochs', shape: { kind: 'set', of: SequenceNumberShape }, durable: true },
+    { name: 'repeated', shape: { kind: 'option', of: SequenceNumberShape }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<OldSessionsState, Open<OldSessionsState>>(before, write),
 }
 
-/** spec/satellite/models/late-messages.mu:15 */
 export const OldSessions: Machine<OldSessionsConfig, OldSessionsState, {
   hears: RepeatHello,
   emits: never,
@@ -140,7 +135,7 @@ export const OldSessions: Machine<OldSessionsConfig, OldSessionsState, {
   kind: 'machine',
   name: 'OldSessions',
   module: 'satellite/models/late-messages',
-  hash: '07da84753fed4007f705a471dfdae829ae91ca93e7681b8d567839e4a54fdd63',
+  hash: $hashes['satellite/models/late-messages.OldSessions'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -37,7 +37,15 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { type Tell, TellShape, type Told, ToldShape, type Word, WordShape } from '../../satellite/messages.ts'
+import { $hashes } from '../../hashes.ts'
+import {
+  type ParentDeliver,
+  ParentDeliverShape,
+  type ParentMessage,
+  ParentMessageShape,
+  type ParentMulticast,
+  ParentMulticastShape,
+} from '../../satellite/messages.ts'
 import {
   type Attached,
   AttachedShape,
@@ -45,12 +53,12 @@ import {
   LostShape,
   type Missed,
   MissedShape,
-  type Place,
-  PlaceShape,
   type QuorumForwarded,
   QuorumForwardedShape,
   type Reached,
   ReachedShape,
+  type SequenceNumber,
+  SequenceNumberShape,
 } from '../../satellite/satellite.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import {
@@ -81,27 +89,21 @@ import { type QuorumChanged, QuorumChangedShape, type RingQuorum, RingQuorumShap
 const file = 'spec/satellite/models/satellite.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/**
- * The content of a multicast: a message between parents, or a payload from a process on a parent.
- * (spec/satellite/models/satellite.mu:12)
- */
+/** The content of a multicast: a message between parents, or a payload from a process on a parent. */
 export type Load =
-  | Rec & { readonly kind: 'Words'; readonly word: Word }
+  | Rec & { readonly kind: 'Words'; readonly word: ParentMessage }
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
 
-/** To the sequencer: a multicast on this ring. (spec/satellite/models/satellite.mu:14) */
+/** To the sequencer: a multicast on this ring. */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly load: Load }
 
-/** From the sequencer: a delivery. (spec/satellite/models/satellite.mu:16) */
+/** From the sequencer: a delivery. */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly load: Load; readonly from: NodeId }
 
-/** To the sequencer: the parent has restarted. (spec/satellite/models/satellite.mu:18) */
+/** To the sequencer: the parent has restarted. */
 export type Rejoin = Rec & { readonly kind: 'Rejoin' }
 
-/**
- * From the sequencer: a new ring. `along` is the receiver's transitional configuration.
- * (spec/satellite/models/satellite.mu:20)
- */
+/** From the sequencer: a new ring. `along` is the receiver's transitional configuration. */
 export type Formed = Rec & {
   readonly kind: 'Formed'
   readonly ring: Ring
@@ -109,32 +111,26 @@ export type Formed = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/**
- * A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed.
- * (spec/satellite/models/satellite.mu:23)
- */
-export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
+/** A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed. */
+export type IsolateParent = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** A process on the node multicasts a `Note`. (spec/satellite/models/satellite.mu:25) */
-export type Speak = Rec & { readonly kind: 'Speak' }
+/** A process on the node multicasts a `Note`. */
+export type SendNote = Rec & { readonly kind: 'Speak' }
 
-/** The partitions merge into one ring. (spec/satellite/models/satellite.mu:27) */
+/** The partitions merge into one ring. */
 export type Reunite = Rec & { readonly kind: 'Reunite' }
 
-/**
- * The last fragment of a message arrives, and only this node has the earlier fragments and delivers it.
- * (spec/satellite/models/satellite.mu:87)
- */
+/** The last fragment of a message arrives, and only this node has the earlier fragments and delivers it. */
 export type Straggle = Rec & { readonly kind: 'Straggle' }
 
-/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:160) */
-export type Remark = Rec & { readonly from: NodeId; readonly id: number }
+/** Identifies a note by its sender and number. */
+export type NoteId = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
   kind: 'enum',
   name: 'Load',
   cases: [
-    { name: 'Words', fields: [{ name: 'word', shape: WordShape }] },
+    { name: 'Words', source: 'BetweenParents', fields: [{ name: 'word', shape: ParentMessageShape }] },
     { name: 'Plain', fields: [{ name: 'payload', shape: PayloadShape }] },
   ],
 }
@@ -166,22 +162,24 @@ export const FormedShape: RecordShape = {
   ],
 }
 
-export const PartShape: RecordShape = {
+export const IsolateParentShape: RecordShape = {
   kind: 'record',
   name: 'Part',
+  source: 'IsolateParent',
   tag: true,
   fields: [{ name: 'alone', shape: { kind: 'node' } }],
 }
 
-export const SpeakShape: RecordShape = { kind: 'record', name: 'Speak', tag: true, fields: [] }
+export const SendNoteShape: RecordShape = { kind: 'record', name: 'Speak', source: 'SendNote', tag: true, fields: [] }
 
 export const ReuniteShape: RecordShape = { kind: 'record', name: 'Reunite', tag: true, fields: [] }
 
 export const StraggleShape: RecordShape = { kind: 'record', name: 'Straggle', tag: true, fields: [] }
 
-export const RemarkShape: RecordShape = {
+export const NoteIdShape: RecordShape = {
   kind: 'record',
   name: 'Remark',
+  source: 'NoteId',
   tag: false,
   fields: [{ name: 'from', shape: { kind: 'node' } }, { name: 'id', shape: { kind: 'int' } }],
 }
@@ -190,23 +188,22 @@ const Ordered$ = maker<Ordered>('kind', 'load', 'from')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Formed$ = maker<Formed>('kind', 'ring', 'along', 'members')
 const Rejoin$ = maker<Rejoin>('kind')
-const Words$ = maker<Load>('kind', 'word')
+const BetweenParents$ = maker<Load>('kind', 'word')
 const Carry$ = maker<Carry>('kind', 'ring', 'load')
 const Plain$ = maker<Load>('kind', 'payload')
-const Told$ = maker<Told>('kind', 'word', 'from')
+const ParentDeliver$ = maker<ParentDeliver>('kind', 'word', 'from')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
 const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
-const Claim$ = maker<Word>('kind', 'satellites')
+const Claim$ = maker<ParentMessage>('kind', 'satellites')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Straggling$ = maker<Straggling>('kind', 'now')
 const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
-const Remark$ = maker<Remark>('from', 'id')
+const NoteId$ = maker<NoteId>('from', 'id')
 
-/** spec/satellite/models/satellite.mu:192 */
-export function comesLater(old: Place | null, new2: Place): boolean {
+export function comesLater(old: SequenceNumber | null, new2: SequenceNumber): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq ||
     old.ring.seq === new2.ring.seq && old.ring.rep < new2.ring.rep ||
@@ -215,16 +212,14 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
- * (spec/satellite/models/satellite.mu:237)
  */
-export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
+export function follows(all: List<NoteId>, one: NoteId | null, next: NoteId): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/satellite/models/satellite.mu:249 */
-export function sentBy(n: NodeId, all: List<Remark>): List<Remark> {
-  return new List<Remark>(all.items.filter(x2 => x2.from === n))
+export function sentBy(n: NodeId, all: List<NoteId>): List<NoteId> {
+  return new List<NoteId>(all.items.filter(x2 => x2.from === n))
 }
 
 export interface OrderConfig {
@@ -269,20 +264,18 @@ function reactOfOrder(name: string): Reaction<OrderWork> {
   return match<string, Reaction<OrderWork>>(name)
     .with('start', () => x => onStart(x))
     .with('Lost', () => (x, { body }) => onLost(x, body as Lost))
-    .with('Part', () => (x, { body }) => onPart(x, body as Part))
+    .with('Part', () => (x, { body }) => onIsolateParent(x, body as IsolateParent))
     .with('Reunite', () => x => onReunite(x))
     .with('Rejoin', () => (x, { from }) => onRejoin(x, from))
     .with('Carry', () => (x, { body, from }) => onCarry(x, body as Carry, from))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:46 */
 function onStart(x: OrderWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/satellite/models/satellite.mu:47 */
 function onLost(x: OrderWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
@@ -298,15 +291,13 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:53 */
-function onPart(x: OrderWork, { alone }: Part): void {
+function onIsolateParent(x: OrderWork, { alone }: IsolateParent): void {
   const { state } = x
   if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is no other parent
   form(x, without(keysOf(state.rings), setOf<NodeId>([alone])))
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/satellite/models/satellite.mu:59 */
 function onReunite(x: OrderWork): void {
   const { state } = x
   // the parents are already on one ring
@@ -314,7 +305,6 @@ function onReunite(x: OrderWork): void {
   form(x, keysOf(state.rings))
 }
 
-/** spec/satellite/models/satellite.mu:64 */
 function onRejoin(x: OrderWork, peer: NodeId): void {
   const { config, state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([peer])))
@@ -324,7 +314,6 @@ function onRejoin(x: OrderWork, peer: NodeId): void {
   form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/models/satellite.mu:80 */
 function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   const { config, state } = x
   // the sender is no longer on that ring
@@ -340,7 +329,6 @@ function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   )
 }
 
-/** spec/satellite/models/satellite.mu:70 */
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
   state.highest = x.wrote(0, int(state.highest + 1, '71:16'))
@@ -394,22 +382,22 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
   draft: (before, write) => produce<OrderState, Open<OrderState>>(before, write),
 }
 
-/** The sequencer, which forms the rings and orders their messages. (spec/satellite/models/satellite.mu:30) */
+/** The sequencer, which forms the rings and orders their messages. */
 export const Order: Machine<OrderConfig, OrderState, {
-  hears: Lost | Part | Reunite,
+  hears: Lost | IsolateParent | Reunite,
   emits: never,
   messages: Rejoin | Carry | Formed | Ordered,
 }> = {
   kind: 'machine',
   name: 'Order',
   module: 'satellite/models/satellite',
-  hash: '11c99c3bed1632ff0980d4991ce36e8be3c8ad0412f639351e69b51dc26010c7',
+  hash: $hashes['satellite/models/satellite.Order'],
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
   timers: [],
   receives: [RejoinShape, CarryShape],
-  hears: [LostShape, PartShape, ReuniteShape],
+  hears: [LostShape, IsolateParentShape, ReuniteShape],
   sends: [FormedShape, OrderedShape],
   emits: [],
   sites: sitesOfOrder,
@@ -462,7 +450,7 @@ function copyOfOrderPort(state: OrderPortState): Open<OrderPortState> {
 function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
   return match<string, Reaction<OrderPortWork>>(name)
     .with('start', () => x => onStartOfOrderPort(x))
-    .with('Tell', () => (x, { body }) => onTell(x, body as Tell))
+    .with('Tell', () => (x, { body }) => onParentMulticast(x, body as ParentMulticast))
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
@@ -470,7 +458,6 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:106 */
 function onStartOfOrderPort(x: OrderPortWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
@@ -479,37 +466,40 @@ function onStartOfOrderPort(x: OrderPortWork): void {
   state.started = x.wrote(1, config.rejoins)
 }
 
-/** spec/satellite/models/satellite.mu:110 */
-function onTell(x: OrderPortWork, { word: content }: Tell): void {
+function onParentMulticast(x: OrderPortWork, { word: content }: ParentMulticast): void {
   const { config, state } = x
-  x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word: content }) }), config.order)
+  x.send(
+    Carry$({ kind: 'Carry', ring: state.current, load: BetweenParents$({ kind: 'Words', word: content }) }),
+    config.order,
+  )
 }
 
-/** spec/satellite/models/satellite.mu:113 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:114 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word: content } = load
-    x.emit(Told$({ kind: 'Told', word: content, from: from2 }))
+    x.emit(ParentDeliver$({ kind: 'Told', word: content, from: from2 }))
   } else {
     const { payload } = load
     x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
   }
 }
 
-/** spec/satellite/models/satellite.mu:120 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   const { config, self, state } = x
   state.current = x.wrote(2, ring)
   x.emit(Transitional$({ kind: 'Transitional', ring, members: along }))
   x.emit(Regular$({ kind: 'Regular', ring, members }))
   if (x.asked(3, has(config.stragglers, self))) {
-    x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+    x.emit(ParentDeliver$({
+      kind: 'Told',
+      word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }),
+      from: self,
+    }))
   }
   const votes = size(members) + size(intersect(members, config.heavy))
   x.emit(QuorumChanged$({
@@ -522,15 +512,18 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
-    x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+    x.emit(ParentDeliver$({
+      kind: 'Told',
+      word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }),
+      from: self,
+    }))
   }
 }
 
-/** spec/satellite/models/satellite.mu:136 */
 function onStraggle(x: OrderPortWork): void {
   const { self } = x
   x.emit(Straggling$({ kind: 'Straggling', now: true }))
-  x.emit(Told$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
+  x.emit(ParentDeliver$({ kind: 'Told', word: Claim$({ kind: 'Claim', satellites: emptySet<NodeId>() }), from: self }))
   x.emit(Deliver$({ kind: 'Deliver', payload: Note$({ kind: 'Note', id: 0 }), from: self }))
   x.emit(Straggling$({ kind: 'Straggling', now: false }))
 }
@@ -569,27 +562,32 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
   draft: (before, write) => produce<OrderPortState, Open<OrderPortState>>(before, write),
 }
 
-/**
- * A parent's interface to the sequencer. It emits the signals of Totem and votequorum.
- * (spec/satellite/models/satellite.mu:90)
- */
+/** A parent's interface to the sequencer. It emits the signals of Totem and votequorum. */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
-  hears: Tell | Multicast | Straggle,
-  emits: Told | Deliver | Transitional | Regular | QuorumChanged | SyncDone | Straggling,
+  hears: ParentMulticast | Multicast | Straggle,
+  emits: ParentDeliver | Deliver | Transitional | Regular | QuorumChanged | SyncDone | Straggling,
   messages: Ordered | Formed | Rejoin | Carry,
 }> = {
   kind: 'machine',
   name: 'OrderPort',
   module: 'satellite/models/satellite',
-  hash: 'd642c0b01641ed199a6cb949a1e66da210be4f71389ec297a121564cc2d25c14',
+  hash: $hashes['satellite/models/satellite.OrderPort'],
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
   timers: [],
   receives: [OrderedShape, FormedShape],
-  hears: [TellShape, MulticastShape, StraggleShape],
+  hears: [ParentMulticastShape, MulticastShape, StraggleShape],
   sends: [RejoinShape, CarryShape],
-  emits: [ToldShape, DeliverShape, TransitionalShape, RegularShape, QuorumChangedShape, SyncDoneShape, StragglingShape],
+  emits: [
+    ParentDeliverShape,
+    DeliverShape,
+    TransitionalShape,
+    RegularShape,
+    QuorumChangedShape,
+    SyncDoneShape,
+    StragglingShape,
+  ],
   sites: sitesOfOrderPort,
   rules: rulesOfOrderPort,
   configure: (self, given) => configure(settingsOfOrderPort, self, given),
@@ -629,12 +627,11 @@ function copyOfSatelliteTalker(state: SatelliteTalkerState): Open<SatelliteTalke
 function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
   return match<string, Reaction<SatelliteTalkerWork>>(name)
     .with('start', () => () => {})
-    .with('Speak', () => x => onSpeak(x))
+    .with('Speak', () => x => onSendNote(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:149 */
-function onSpeak(x: SatelliteTalkerWork): void {
+function onSendNote(x: SatelliteTalkerWork): void {
   const { state } = x
   state.said = x.wrote(0, int(state.said + 1, '150:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
@@ -659,25 +656,22 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
   draft: (before, write) => produce<SatelliteTalkerState, Open<SatelliteTalkerState>>(before, write),
 }
 
-/**
- * A process that multicasts notes with increasing numbers, also across restarts.
- * (spec/satellite/models/satellite.mu:145)
- */
+/** A process that multicasts notes with increasing numbers, also across restarts. */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
-  hears: Speak,
+  hears: SendNote,
   emits: Multicast,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'satellite/models/satellite',
-  hash: 'eab90da93a52bd2b163ef2cdc264db8a5cdc79de823b9a59c5998794825e3268',
+  hash: $hashes['satellite/models/satellite.SatelliteTalker'],
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
   timers: [],
   receives: [],
-  hears: [SpeakShape],
+  hears: [SendNoteShape],
   sends: [],
   emits: [MulticastShape],
   sites: sitesOfSatelliteTalker,
@@ -691,8 +685,8 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
 export interface BondsConfig {}
 
 export interface BondsState {
-  readonly bonds: SortedMap<NodeId, Place>
-  readonly reached: SortedMap<NodeId, Place>
+  readonly bonds: SortedMap<NodeId, SequenceNumber>
+  readonly reached: SortedMap<NodeId, SequenceNumber>
   readonly armed: SortedSet<Named>
 }
 
@@ -703,8 +697,8 @@ type BondsWork = Work<BondsConfig, BondsState>
 /** The state before `start`. */
 function freshOfBonds(): BondsState {
   return {
-    bonds: emptyMap<NodeId, Place>(),
-    reached: emptyMap<NodeId, Place>(),
+    bonds: emptyMap<NodeId, SequenceNumber>(),
+    reached: emptyMap<NodeId, SequenceNumber>(),
     armed: emptySet(),
   }
 }
@@ -729,27 +723,23 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:168 */
 function onAttached(x: BondsWork, { parent, bond: epoch }: Attached, node: NodeId): void {
   const { state } = x
   x.assert(0, 'later', comesLater(get(state.bonds, node), epoch))
   state.bonds = x.wrote(1, put(state.bonds, node, epoch))
 }
 
-/** spec/satellite/models/satellite.mu:172 */
 function onReached(x: BondsWork, { place: sequence }: Reached, node: NodeId): void {
   const { state } = x
   x.assert(2, 'onwards', comesLater(get(state.reached, node), sequence))
   state.reached = x.wrote(3, put(state.reached, node, sequence))
 }
 
-/** spec/satellite/models/satellite.mu:176 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:177 */
 function onUnrecorded(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(5, dropKeys(state.reached, setOf<NodeId>([node])))
@@ -772,8 +762,8 @@ const sitesOfBonds: readonly Site[] = [
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
   state: [
-    { name: 'bonds', shape: { kind: 'map', key: { kind: 'node' }, of: PlaceShape }, durable: false },
-    { name: 'reached', shape: { kind: 'map', key: { kind: 'node' }, of: PlaceShape }, durable: false },
+    { name: 'bonds', shape: { kind: 'map', key: { kind: 'node' }, of: SequenceNumberShape }, durable: false },
+    { name: 'reached', shape: { kind: 'map', key: { kind: 'node' }, of: SequenceNumberShape }, durable: false },
   ],
   fresh: freshOfBonds,
   react: reactOfBonds,
@@ -782,13 +772,12 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 
 /**
  * A satellite's epochs increase, also across restarts. Within one incarnation, so do the sequence numbers of its deliveries.
- * (spec/satellite/models/satellite.mu:163)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'satellite/models/satellite',
-  hash: '7ecabed6db8af9a99a84b3f3bc7d9bee6f3055384f67d935dd04474282c73de6',
+  hash: $hashes['satellite/models/satellite.Bonds'],
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -842,7 +831,6 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:185 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -853,13 +841,11 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/satellite/models/satellite.mu:188 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:189 */
 function onUnrecordedOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(2, dropKeys(state.quorate, setOf<NodeId>([node])))
@@ -886,15 +872,12 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
   draft: (before, write) => produce<ForwardedState, Open<ForwardedState>>(before, write),
 }
 
-/**
- * Records the quorum state that each quorate satellite reports to its clients.
- * (spec/satellite/models/satellite.mu:181)
- */
+/** Records the quorum state that each quorate satellite reports to its clients. */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'satellite/models/satellite',
-  hash: 'afc587778227b0c314dce94fe6e4ef9c4b439afa3b508822cff8bd99d831b9df',
+  hash: $hashes['satellite/models/satellite.Forwarded'],
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -915,7 +898,7 @@ export interface BeyondConfig {}
 
 export interface BeyondState {
   /** The notes that each node has delivered, oldest first. */
-  readonly heard: SortedMap<NodeId, List<Remark>>
+  readonly heard: SortedMap<NodeId, List<NoteId>>
   readonly satellites: SortedSet<NodeId>
   /**
    * `missing` has the satellites that were notified of a gap. `unsure` has the nodes that have delivered no note since a gap or a
@@ -933,7 +916,7 @@ type BeyondWork = Work<BeyondConfig, BeyondState>
 /** The state before `start`. */
 function freshOfBeyond(): BeyondState {
   return {
-    heard: emptyMap<NodeId, List<Remark>>(),
+    heard: emptyMap<NodeId, List<NoteId>>(),
     satellites: emptySet<NodeId>(),
     missing: emptySet<NodeId>(),
     unsure: emptySet<NodeId>(),
@@ -963,20 +946,17 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:211 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:212 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:216 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
@@ -985,14 +965,13 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:221 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
   if (payload.kind === 'Note') {
     const { id } = payload
-    const now = Remark$({ from: from2, id })
-    const mine = get(state.heard, node) ?? List.of<Remark>()
+    const now = NoteId$({ from: from2, id })
+    const mine = get(state.heard, node) ?? List.of<NoteId>()
     x.assert(7, 'once', !has(toSet(mine), now))
     x.assert(8, 'inOrder', toSet(mine).items.every(x2 => !(x2.from === from2) || x2.id < id))
     x.assert(
@@ -1032,7 +1011,7 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   state: [
     {
       name: 'heard',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: RemarkShape } },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: NoteIdShape } },
       durable: false,
     },
     { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
@@ -1044,15 +1023,12 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
 }
 
-/**
- * Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites.
- * (spec/satellite/models/satellite.mu:201)
- */
+/** Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites. */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'satellite/models/satellite',
-  hash: '52b4345cce7fc9262321d3bbaf71ec091c94469d25684a935831a12f0d3d3695',
+  hash: $hashes['satellite/models/satellite.Beyond'],
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -1101,7 +1077,6 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:246 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -1123,15 +1098,12 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
   draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
 }
 
-/**
- * No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough.
- * (spec/satellite/models/satellite.mu:245)
- */
+/** No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough. */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'satellite/models/satellite',
-  hash: 'c1b6268ba4f407c22c63d8c58eb8d0a4f45a162d25de5cb0c59124e5ef2430e5',
+  hash: $hashes['satellite/models/satellite.Whole'],
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,
@@ -1147,3 +1119,11 @@ export const Whole: Machine<WholeConfig, WholeState> = {
   step: (context, state, input, watch) => takeStep(rulesOfWhole, context, state, input, watch),
   quick: quickStep(rulesOfWhole, copyOfWhole),
 }
+
+// The serialised names, for programs that import them.
+export type Part = IsolateParent
+export const PartShape = IsolateParentShape
+export type Speak = SendNote
+export const SpeakShape = SendNoteShape
+export type Remark = NoteId
+export const RemarkShape = NoteIdShape

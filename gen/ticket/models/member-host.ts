@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Agreement, type MemberSettings, type Seat, noVersion } from '../../ticket/members/lists.ts'
 import {
   type MemberStarted,
@@ -34,7 +35,7 @@ import {
 const file = 'spec/ticket/models/member-host.mu'
 const { int } = partialOps(file)
 
-/** An operator lists these members in the file. (spec/ticket/models/member-host.mu:8) */
+/** An operator lists these members in the file. */
 export type EditFile = Rec & { readonly kind: 'EditFile'; readonly members: SortedSet<NodeId> }
 
 export const EditFileShape: RecordShape = {
@@ -78,7 +79,6 @@ export const newcomers: SortedSet<NodeId> = setOf<NodeId>([2, 4, 5])
 
 export const otherArbitrator: SortedSet<NodeId> = setOf<NodeId>([1, 2, 5])
 
-/** spec/ticket/models/member-host.mu:17 */
 export function listOf(members: SortedSet<NodeId>): SortedMap<NodeId, Seat> {
   return mapOf<NodeId, Seat>(
     members.items.map(n => [n, Seat$({ address: '', role: n === 3 || n === 5 ? 'Voting' : 'Owning' })] as const),
@@ -129,7 +129,6 @@ function react(name: string): Reaction<MemberHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/member-host.mu:36 */
 function onStart(x: MemberHostWork): void {
   const { config, state } = x
   state.starts = x.wrote(0, int(state.starts + 1, '37:15'))
@@ -146,7 +145,6 @@ function onStart(x: MemberHostWork): void {
   }))
 }
 
-/** spec/ticket/models/member-host.mu:44 */
 function onEditFile(x: MemberHostWork, { members }: EditFile): void {
   const { self, state } = x
   // the member has that file, or would not start with it
@@ -155,7 +153,6 @@ function onEditFile(x: MemberHostWork, { members }: EditFile): void {
   x.emit(SettingsReloaded$({ kind: 'SettingsReloaded', settings: fromFile(x) }))
 }
 
-/** spec/ticket/models/member-host.mu:33 */
 function fromFile({ config, state }: MemberHostReading): MemberSettings {
   return MemberSettings$({
     members: listOf(state.file),
@@ -199,7 +196,7 @@ const rules: Rules<MemberHostConfig, MemberHostState> = {
   draft: (before, write) => produce<MemberHostState, Open<MemberHostState>>(before, write),
 }
 
-/** The host of a member, with its booth.conf. (spec/ticket/models/member-host.mu:21) */
+/** The host of a member, with its booth.conf. */
 export const MemberHost: Machine<MemberHostConfig, MemberHostState, {
   hears: EditFile,
   emits: MemberStarted | SettingsReloaded,
@@ -208,7 +205,7 @@ export const MemberHost: Machine<MemberHostConfig, MemberHostState, {
   kind: 'machine',
   name: 'MemberHost',
   module: 'ticket/models/member-host',
-  hash: '11f8bde6e0f2cd38eb74afbb74a93b1192ed1083886dde8d7287f574456109fb',
+  hash: $hashes['ticket/models/member-host.MemberHost'],
   config: settings.fields,
   phases: [],
   state: rules.state,

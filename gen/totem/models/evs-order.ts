@@ -34,6 +34,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Sequenced, SequencedShape } from '../../totem/evs/messages.ts'
 import {
   type Body,
@@ -41,17 +42,17 @@ import {
   DeliveredShape,
   type Installed,
   InstalledShape,
-  type Mcasted,
-  McastedShape,
-  type Moved,
-  MovedShape,
   type Payload,
   type Ring,
   RingShape,
   type Send,
   SendShape,
+  type SequencedMessage,
+  SequencedMessageShape,
   type SyncDone,
   SyncDoneShape,
+  type TransitionalInstalled,
+  TransitionalInstalledShape,
 } from '../../totem/types.ts'
 
 /**
@@ -62,33 +63,34 @@ import {
 const file = 'spec/totem/models/evs-order.mu'
 const { int } = partialOps(file)
 
-/** Input from the environment: this node multicasts a message. (spec/totem/models/evs-order.mu:11) */
+/** Input from the environment: this node multicasts a message. */
 export type Say = Rec & { readonly kind: 'Say' }
 
-/** Identifies a message by its ring and sequence number. (spec/totem/models/evs-order.mu:34) */
-export type Place = Rec & { readonly ring: Ring; readonly seq: number }
+/** Identifies a message by its ring and sequence number. */
+export type MessageId = Rec & { readonly ring: Ring; readonly seq: number }
 
-/** Two regular configurations with a transitional one between them. (spec/totem/models/evs-order.mu:36) */
-export type Passage = Rec & { readonly old: Ring; readonly came: SortedSet<NodeId>; readonly new: Ring }
+/** Two regular configurations with a transitional one between them. */
+export type ConfigurationChange = Rec & { readonly old: Ring; readonly came: SortedSet<NodeId>; readonly new: Ring }
 
 /**
  * The delivered messages. The first `regular` of them belong to the regular configuration, and the rest to the transitional one.
- * (spec/totem/models/evs-order.mu:38)
  */
-export type Heard = Rec & { readonly all: List<Place>; readonly regular: number }
+export type DeliveredMessages = Rec & { readonly all: List<MessageId>; readonly regular: number }
 
 export const SayShape: RecordShape = { kind: 'record', name: 'Say', tag: true, fields: [] }
 
-export const PlaceShape: RecordShape = {
+export const MessageIdShape: RecordShape = {
   kind: 'record',
   name: 'Place',
+  source: 'MessageId',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'seq', shape: { kind: 'int' } }],
 }
 
-export const PassageShape: RecordShape = {
+export const ConfigurationChangeShape: RecordShape = {
   kind: 'record',
   name: 'Passage',
+  source: 'ConfigurationChange',
   tag: false,
   fields: [
     { name: 'old', shape: RingShape },
@@ -97,20 +99,21 @@ export const PassageShape: RecordShape = {
   ],
 }
 
-export const HeardShape: RecordShape = {
+export const DeliveredMessagesShape: RecordShape = {
   kind: 'record',
   name: 'Heard',
+  source: 'DeliveredMessages',
   tag: false,
-  fields: [{ name: 'all', shape: { kind: 'list', of: PlaceShape } }, { name: 'regular', shape: { kind: 'int' } }],
+  fields: [{ name: 'all', shape: { kind: 'list', of: MessageIdShape } }, { name: 'regular', shape: { kind: 'int' } }],
 }
 
 const Note$ = maker<Payload>('kind', 'id')
 const Plain$ = maker<Body>('kind', 'payload')
 const Send$ = maker<Send>('kind', 'body', 'urgent')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
-const Place$ = maker<Place>('ring', 'seq')
-const Passage$ = maker<Passage>('old', 'came', 'new')
-const Heard$ = maker<Heard>('all', 'regular')
+const MessageId$ = maker<MessageId>('ring', 'seq')
+const ConfigurationChange$ = maker<ConfigurationChange>('old', 'came', 'new')
+const DeliveredMessages$ = maker<DeliveredMessages>('all', 'regular')
 
 export interface TalkerConfig {
   readonly all: SortedSet<NodeId>
@@ -153,7 +156,6 @@ function reactOfTalker(name: string): Reaction<TalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-order.mu:22 */
 function onSay(x: TalkerWork): void {
   const { state } = x
   if (!x.asked(0, state.together)) return x.refuse(0) // it waits for the others
@@ -165,7 +167,6 @@ function onSay(x: TalkerWork): void {
   }))
 }
 
-/** spec/totem/models/evs-order.mu:27 */
 function onInstalled(x: TalkerWork, { ring, members }: Installed): void {
   const { config, state } = x
   state.together = x.wrote(2, same(members, config.all))
@@ -196,10 +197,7 @@ const rulesOfTalker: Rules<TalkerConfig, TalkerState> = {
   draft: (before, write) => produce<TalkerState, Open<TalkerState>>(before, write),
 }
 
-/**
- * A service that multicasts on request once its ring has all members. It has no state to synchronise.
- * (spec/totem/models/evs-order.mu:14)
- */
+/** A service that multicasts on request once its ring has all members. It has no state to synchronise. */
 export const Talker: Machine<TalkerConfig, TalkerState, {
   hears: Say | Installed,
   emits: Send | SyncDone,
@@ -208,7 +206,7 @@ export const Talker: Machine<TalkerConfig, TalkerState, {
   kind: 'machine',
   name: 'Talker',
   module: 'totem/models/evs-order',
-  hash: 'b4738e6c5aaa6067cf084842abf3a847e15097c49e7adcc92bc743cd3d52394e',
+  hash: $hashes['totem/models/evs-order.Talker'],
   config: settingsOfTalker.fields,
   phases: [],
   state: rulesOfTalker.state,
@@ -229,17 +227,17 @@ export interface ExtendedSynchronyConfig {}
 
 export interface ExtendedSynchronyState {
   /** Every message that has received a sequence number. */
-  readonly placed: SortedMap<Place, Mcasted>
+  /** sequenced */ readonly placed: SortedMap<MessageId, SequencedMessage>
   /** By node: its last regular configuration, the transitional one after it, and the messages delivered in both. */
   readonly regular: SortedMap<NodeId, Ring>
-  readonly came: SortedMap<NodeId, SortedSet<NodeId>>
-  readonly told: SortedMap<NodeId, List<Place>>
+  /** transitionalAt */ readonly came: SortedMap<NodeId, SortedSet<NodeId>>
+  /** deliveredAt */ readonly told: SortedMap<NodeId, List<MessageId>>
   /** By node: how many of those messages were delivered in the regular configuration, once that has ended. */
   readonly regularly: SortedMap<NodeId, number>
   /** The messages delivered in each configuration change, by the first node that completed it. */
-  readonly passages: SortedMap<Passage, Heard>
+  readonly passages: SortedMap<ConfigurationChange, DeliveredMessages>
   /** The messages that some node has delivered as safe in a regular configuration. */
-  readonly safely: SortedSet<Place>
+  readonly safely: SortedSet<MessageId>
   readonly armed: SortedSet<Named>
 }
 
@@ -250,13 +248,13 @@ type ExtendedSynchronyWork = Work<ExtendedSynchronyConfig, ExtendedSynchronyStat
 /** The state before `start`. */
 function freshOfExtendedSynchrony(): ExtendedSynchronyState {
   return {
-    placed: emptyMap<Place, Mcasted>(),
+    placed: emptyMap<MessageId, SequencedMessage>(),
     regular: emptyMap<NodeId, Ring>(),
     came: emptyMap<NodeId, SortedSet<NodeId>>(),
-    told: emptyMap<NodeId, List<Place>>(),
+    told: emptyMap<NodeId, List<MessageId>>(),
     regularly: emptyMap<NodeId, number>(),
-    passages: emptyMap<Passage, Heard>(),
-    safely: emptySet<Place>(),
+    passages: emptyMap<ConfigurationChange, DeliveredMessages>(),
+    safely: emptySet<MessageId>(),
     armed: emptySet(),
   }
 }
@@ -281,25 +279,23 @@ function reactOfExtendedSynchrony(name: string): Reaction<ExtendedSynchronyWork>
     .with('start', () => () => {})
     .with('Sequenced', () => (x, { body, at }) => onSequenced(x, body as Sequenced, at))
     .with('Delivered', () => (x, { body, at }) => onDelivered(x, body as Delivered, at))
-    .with('Moved', () => (x, { body, at }) => onMoved(x, body as Moved, at))
+    .with('Moved', () => (x, { body, at }) => onTransitionalInstalled(x, body as TransitionalInstalled, at))
     .with('Installed', () => (x, { body, at }) => onInstalledOfExtendedSynchrony(x, body as Installed, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-order.mu:56 */
 function onSequenced(x: ExtendedSynchronyWork, { of: of2 }: Sequenced, node: NodeId): void {
   const { state } = x
-  const place = Place$({ ring: of2.ring, seq: of2.seq })
+  const place = MessageId$({ ring: of2.ring, seq: of2.seq })
   x.assert(0, 'onePlace', same(get(state.placed, place) ?? of2, of2))
   state.placed = x.wrote(1, put(state.placed, place, of2))
 }
 
-/** spec/totem/models/evs-order.mu:62 */
 function onDelivered(x: ExtendedSynchronyWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
-  const place = Place$({ ring: of2.ring, seq: of2.seq })
-  const before2 = get(state.told, node) ?? List.of<Place>()
+  const place = MessageId$({ ring: of2.ring, seq: of2.seq })
+  const before2 = get(state.told, node) ?? List.of<MessageId>()
   x.assert(2, 'wasSent', same(get(state.placed, place), of2))
   x.assert(3, 'inConfiguration', same(get(state.regular, node), of2.ring))
   x.assert(4, 'once', !includes(before2, place))
@@ -314,21 +310,19 @@ function onDelivered(x: ExtendedSynchronyWork, { of: of2 }: Delivered, node: Nod
   )
   state.told = x.wrote(7, put(state.told, node, append(before2, place)))
   if (x.asked(8, of2.safe && !has(state.came, node))) {
-    state.safely = x.wrote(9, union(state.safely, setOf<Place>([place])))
+    state.safely = x.wrote(9, union(state.safely, setOf<MessageId>([place])))
   }
 }
 
-/** spec/totem/models/evs-order.mu:77 */
-function onMoved(x: ExtendedSynchronyWork, { members }: Moved, node: NodeId): void {
+function onTransitionalInstalled(x: ExtendedSynchronyWork, { members }: TransitionalInstalled, node: NodeId): void {
   const { state } = x
   state.came = x.wrote(10, put(state.came, node, members))
-  state.regularly = x.wrote(11, put(state.regularly, node, size(get(state.told, node) ?? List.of<Place>())))
+  state.regularly = x.wrote(11, put(state.regularly, node, size(get(state.told, node) ?? List.of<MessageId>())))
 }
 
-/** spec/totem/models/evs-order.mu:82 */
 function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
-  const before2 = get(state.told, node) ?? List.of<Place>()
+  const before2 = get(state.told, node) ?? List.of<MessageId>()
   const old = get(state.regular, node)
   if (old !== null) {
     const along = get(state.came, node) ?? emptySet<NodeId>()
@@ -340,8 +334,8 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
       ),
     )
     x.assert(13, 'safeForAll', state.safely.items.every(p2 => !same(p2.ring, old) || includes(before2, p2)))
-    const passage = Passage$({ old, came: along, new: ring })
-    const heard = Heard$({ all: before2, regular: get(state.regularly, node) ?? 0 })
+    const passage = ConfigurationChange$({ old, came: along, new: ring })
+    const heard = DeliveredMessages$({ all: before2, regular: get(state.regularly, node) ?? 0 })
     x.assert(14, 'atomic', same(get(state.passages, passage) ?? heard, heard))
     state.passages = x.wrote(15, put(state.passages, passage, heard))
     x.assert(16, 'cameItself', has(along, node))
@@ -356,14 +350,13 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
   state.regular = x.wrote(18, put(state.regular, node, ring))
   state.came = x.wrote(19, dropKeys(state.came, setOf<NodeId>([node])))
   state.regularly = x.wrote(20, dropKeys(state.regularly, setOf<NodeId>([node])))
-  state.told = x.wrote(21, put(state.told, node, List.of<Place>()))
+  state.told = x.wrote(21, put(state.told, node, List.of<MessageId>()))
   const rings = setOf<Ring>(state.regular.values)
   state.placed = x.wrote(22, keepPairs(state.placed, (p4, m2) => has(rings, p4.ring)))
   state.passages = x.wrote(23, keepPairs(state.passages, (p5, b2) => has(rings, p5.new) || has(rings, p5.old)))
   state.safely = x.wrote(24, only(state.safely, p6 => has(rings, p6.ring)))
 }
 
-/** spec/totem/models/evs-order.mu:111 */
 function onCrash(x: ExtendedSynchronyWork, node: NodeId): void {
   const { state } = x
   state.regular = x.wrote(25, dropKeys(state.regular, setOf<NodeId>([node])))
@@ -412,33 +405,43 @@ const sitesOfExtendedSynchrony: readonly Site[] = [
 
 const rulesOfExtendedSynchrony: Rules<ExtendedSynchronyConfig, ExtendedSynchronyState> = {
   state: [
-    { name: 'placed', shape: { kind: 'map', key: PlaceShape, of: McastedShape }, durable: false },
+    {
+      name: 'placed',
+      source: 'sequenced',
+      shape: { kind: 'map', key: MessageIdShape, of: SequencedMessageShape },
+      durable: false,
+    },
     { name: 'regular', shape: { kind: 'map', key: { kind: 'node' }, of: RingShape }, durable: false },
     {
       name: 'came',
+      source: 'transitionalAt',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
       durable: false,
     },
     {
       name: 'told',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: PlaceShape } },
+      source: 'deliveredAt',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: MessageIdShape } },
       durable: false,
     },
     { name: 'regularly', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
-    { name: 'passages', shape: { kind: 'map', key: PassageShape, of: HeardShape }, durable: false },
-    { name: 'safely', shape: { kind: 'set', of: PlaceShape }, durable: false },
+    {
+      name: 'passages',
+      shape: { kind: 'map', key: ConfigurationChangeShape, of: DeliveredMessagesShape },
+      durable: false,
+    },
+    { name: 'safely', shape: { kind: 'set', of: MessageIdShape }, durable: false },
   ],
   fresh: freshOfExtendedSynchrony,
   react: reactOfExtendedSynchrony,
   draft: (before, write) => produce<ExtendedSynchronyState, Open<ExtendedSynchronyState>>(before, write),
 }
 
-/** spec/totem/models/evs-order.mu:40 */
 export const ExtendedSynchrony: Machine<ExtendedSynchronyConfig, ExtendedSynchronyState> = {
   kind: 'monitor',
   name: 'ExtendedSynchrony',
   module: 'totem/models/evs-order',
-  hash: '72b7fb796d00110a964f5348e08e9c22dcf536479e5de9469cd988aa187ea53d',
+  hash: $hashes['totem/models/evs-order.ExtendedSynchrony'],
   config: settingsOfExtendedSynchrony.fields,
   phases: [],
   state: rulesOfExtendedSynchrony.state,
@@ -447,7 +450,7 @@ export const ExtendedSynchrony: Machine<ExtendedSynchronyConfig, ExtendedSynchro
   hears: [
     SequencedShape,
     DeliveredShape,
-    MovedShape,
+    TransitionalInstalledShape,
     InstalledShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
@@ -493,7 +496,6 @@ function reactOfLateTalker(name: string): Reaction<LateTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-order.mu:209 */
 function onInstalledOfLateTalker(x: LateTalkerWork, { ring }: Installed): void {
   x.emit(Send$({
     kind: 'Send',
@@ -520,7 +522,6 @@ const rulesOfLateTalker: Rules<LateTalkerConfig, LateTalkerState> = {
 
 /**
  * A service that multicasts in the last moment of the synchronisation, as votequorum does when a quorum device registers then.
- * (spec/totem/models/evs-order.mu:208)
  */
 export const LateTalker: Machine<LateTalkerConfig, LateTalkerState, {
   hears: Installed,
@@ -530,7 +531,7 @@ export const LateTalker: Machine<LateTalkerConfig, LateTalkerState, {
   kind: 'machine',
   name: 'LateTalker',
   module: 'totem/models/evs-order',
-  hash: '9605d3274ff708c34137bb3a69d072239327fed125d0fc1b3892deac919ca51a',
+  hash: $hashes['totem/models/evs-order.LateTalker'],
   config: settingsOfLateTalker.fields,
   phases: [],
   state: rulesOfLateTalker.state,
@@ -546,3 +547,11 @@ export const LateTalker: Machine<LateTalkerConfig, LateTalkerState, {
   step: (context, state, input, watch) => takeStep(rulesOfLateTalker, context, state, input, watch),
   quick: quickStep(rulesOfLateTalker, copyOfLateTalker),
 }
+
+// The serialised names, for programs that import them.
+export type Place = MessageId
+export const PlaceShape = MessageIdShape
+export type Passage = ConfigurationChange
+export const PassageShape = ConfigurationChangeShape
+export type Heard = DeliveredMessages
+export const HeardShape = DeliveredMessagesShape

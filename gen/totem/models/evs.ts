@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import { type Installed, InstalledShape, type Ring, RingShape } from '../../totem/types.ts'
@@ -27,15 +28,11 @@ import { type Installed, InstalledShape, type Ring, RingShape } from '../../tote
 const file = 'spec/totem/models/evs.mu'
 const { max } = partialOps(file)
 
-/**
- * From `muster conform`: the node starts without its persistent state, or with an older copy of it.
- * (spec/totem/models/evs.mu:9)
- */
+/** From `muster conform`: the node starts without its persistent state, or with an older copy of it. */
 export type StateLost = Rec & { readonly kind: 'StateLost' }
 
 /**
  * From `muster conform`: the node may have started without the last changes of its state, which it was still saving.
- * (spec/totem/models/evs.mu:11)
  */
 export type SaveLost = Rec & { readonly kind: 'SaveLost' }
 
@@ -84,7 +81,6 @@ function reactOfRingIds(name: string): Reaction<RingIdsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs.mu:19 */
 function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(0, 'sameMembers', same(get(state.members, ring) ?? installed, installed))
@@ -93,17 +89,14 @@ function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, no
   state.last = x.wrote(3, put(state.last, node, ring.seq))
 }
 
-/** Both properties depend on the stored ring sequence number. (spec/totem/models/evs.mu:26) */
+/** Both properties depend on the stored ring sequence number. */
 function onStateLost(x: RingIdsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(4, dropKeys(state.last, setOf<NodeId>([node])))
   state.members = x.wrote(5, keepPairs(state.members, (ring, nodes) => ring.rep !== node))
 }
 
-/**
- * Only the representative of a ring waits until its number is on disk (see `totem/evs/reservation`).
- * (spec/totem/models/evs.mu:31)
- */
+/** Only the representative of a ring waits until its number is on disk (see `totem/evs/reservation`). */
 function onSaveLost(x: RingIdsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(
@@ -122,7 +115,6 @@ function onSaveLost(x: RingIdsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/models/evs.mu:34 */
 function onUnrecorded(x: RingIdsWork, node: NodeId): void {
   x.ignore('both properties hold of any selection of rings')
 }
@@ -159,13 +151,12 @@ const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
 
 /**
  * A ring id is created once and has one set of members. A node's ring sequence numbers rise, even across crashes.
- * (spec/totem/models/evs.mu:14)
  */
 export const RingIds: Machine<RingIdsConfig, RingIdsState> = {
   kind: 'monitor',
   name: 'RingIds',
   module: 'totem/models/evs',
-  hash: '4d5310fc97bfd7a4662ddacd5f8cca35681a7b49e44af1afa3c360e583f6b774',
+  hash: $hashes['totem/models/evs.RingIds'],
   config: settingsOfRingIds.fields,
   phases: [],
   state: rulesOfRingIds.state,
@@ -225,14 +216,12 @@ function reactOfKept(name: string): Reaction<KeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs.mu:101 */
 function onInstalledOfKept(x: KeptWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(2, put(state.rings, node, ring))
   state.members = x.wrote(3, put(state.members, node, installed))
 }
 
-/** spec/totem/models/evs.mu:105 */
 function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(4, union(state.all, setOf<NodeId>([node])))
@@ -248,12 +237,10 @@ function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): v
   forget(x, node)
 }
 
-/** spec/totem/models/evs.mu:111 */
 function onCrash(x: KeptWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** spec/totem/models/evs.mu:112 */
 function forget(x: KeptWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -290,15 +277,12 @@ const rulesOfKept: Rules<KeptConfig, KeptState> = {
   draft: (before, write) => produce<KeptState, Open<KeptState>>(before, write),
 }
 
-/**
- * Once all nodes have installed the same ring, no join makes one leave it, since any such join is stale.
- * (spec/totem/models/evs.mu:95)
- */
+/** Once all nodes have installed the same ring, no join makes one leave it, since any such join is stale. */
 export const Kept: Machine<KeptConfig, KeptState> = {
   kind: 'monitor',
   name: 'Kept',
   module: 'totem/models/evs',
-  hash: 'b5b1fec8caa59b11da0004f650d067c52f31cd1a19e92dc55e7e6b397c2fd4d6',
+  hash: $hashes['totem/models/evs.Kept'],
   config: settingsOfKept.fields,
   phases: [],
   state: rulesOfKept.state,

@@ -32,6 +32,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
 import {
   type Body,
@@ -39,8 +40,6 @@ import {
   DeliveredShape,
   type Installed,
   InstalledShape,
-  type Moved,
-  MovedShape,
   type Payload,
   type Ring,
   RingShape,
@@ -48,6 +47,8 @@ import {
   SendShape,
   type SyncDone,
   SyncDoneShape,
+  type TransitionalInstalled,
+  TransitionalInstalledShape,
 } from '../../totem/types.ts'
 
 /**
@@ -58,13 +59,12 @@ import {
 const file = 'spec/totem/models/simulated.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** The last fault or repair applied to the cluster. (spec/totem/models/simulated.mu:12) */
+/** The last fault or repair applied to the cluster. */
 export type Disturbance = 'Boots' | 'Dies' | 'Leaves' | 'Splits' | 'Cuts' | 'Pauses' | 'Heals' | 'Resumes'
 
 /**
  * Emitted ten times a second and at each disturbance. It gives the time since the last disturbance, its kind, and the sets of nodes
  * that should each form one ring. Paused nodes, and nodes with one-way connectivity, are in no set.
- * (spec/totem/models/simulated.mu:15)
  */
 export type Tick = Rec & {
   readonly kind: 'Tick'
@@ -73,7 +73,7 @@ export type Tick = Rec & {
   readonly parts: List<SortedSet<NodeId>>
 }
 
-/** Input from the environment: this node multicasts a message. (spec/totem/models/simulated.mu:17) */
+/** Input from the environment: this node multicasts a message. */
 export type Say = Rec & { readonly kind: 'Say' }
 
 export const DisturbanceShape: EnumShape = {
@@ -110,10 +110,7 @@ const Plain$ = maker<Body>('kind', 'payload')
 const Send$ = maker<Send>('kind', 'body', 'urgent')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 
-/**
- * Tests whether each of these sets of nodes has installed one ring of exactly its members.
- * (spec/totem/models/simulated.mu:76)
- */
+/** Tests whether each of these sets of nodes has installed one ring of exactly its members. */
 export function together(
   parts: List<SortedSet<NodeId>>,
   rings: SortedMap<NodeId, Ring>,
@@ -173,7 +170,6 @@ function reactOfChatter(name: string): Reaction<ChatterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:29 */
 function onInstalled(x: ChatterWork, { ring: installed, members: all }: Installed): void {
   const { state } = x
   state.ring = x.wrote(0, installed)
@@ -187,7 +183,6 @@ function onInstalled(x: ChatterWork, { ring: installed, members: all }: Installe
   }))
 }
 
-/** spec/totem/models/simulated.mu:36 */
 function onDelivered(x: ChatterWork, { of: of2 }: Delivered): void {
   const { state } = x
   // it is an application message
@@ -204,7 +199,6 @@ function onDelivered(x: ChatterWork, { of: of2 }: Delivered): void {
 
 /**
  * Like corosync's API, it refuses messages during synchronisation. Messages accepted earlier may wait for the next ring.
- * (spec/totem/models/simulated.mu:44)
  */
 function onSay(x: ChatterWork): void {
   const { state } = x
@@ -252,7 +246,6 @@ const rulesOfChatter: Rules<ChatterConfig, ChatterState> = {
 /**
  * An application above a service that synchronises. On each new ring every member multicasts a greeting (`Note` 0). The application's
  * messages, which are numbered from 1, resume only after all greetings are delivered.
- * (spec/totem/models/simulated.mu:21)
  */
 export const Chatter: Machine<ChatterConfig, ChatterState, {
   hears: Installed | Delivered | Say,
@@ -262,7 +255,7 @@ export const Chatter: Machine<ChatterConfig, ChatterState, {
   kind: 'machine',
   name: 'Chatter',
   module: 'totem/models/simulated',
-  hash: 'f5792960fccdde74a415598bd1481a3d117a860a444b0281fe9618ccfbc5d690',
+  hash: $hashes['totem/models/simulated.Chatter'],
   config: settingsOfChatter.fields,
   phases: [],
   state: rulesOfChatter.state,
@@ -314,29 +307,24 @@ function reactOfServicesFirst(name: string): Reaction<ServicesFirstWork> {
   return match<string, Reaction<ServicesFirstWork>>(name)
     .with('start', () => () => {})
     .with('Installed', () => (x, { body, at }) => onInstalledOfServicesFirst(x, body as Installed, at))
-    .with('Moved', () => (x, { at }) => onMoved(x, at))
+    .with('Moved', () => (x, { at }) => onTransitionalInstalled(x, at))
     .with('Delivered', () => (x, { body, at }) => onDeliveredOfServicesFirst(x, body as Delivered, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:57 */
 function onInstalledOfServicesFirst(x: ServicesFirstWork, { members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(0, put(state.members, node, all))
   state.greeted = x.wrote(1, put(state.greeted, node, emptySet<NodeId>()))
 }
 
-/**
- * Deliveries in the transitional configuration still belong to the old ring.
- * (spec/totem/models/simulated.mu:62)
- */
-function onMoved(x: ServicesFirstWork, node: NodeId): void {
+/** Deliveries in the transitional configuration still belong to the old ring. */
+function onTransitionalInstalled(x: ServicesFirstWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(2, dropKeys(state.members, setOf<NodeId>([node])))
 }
 
-/** spec/totem/models/simulated.mu:63 */
 function onDeliveredOfServicesFirst(x: ServicesFirstWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
   const it = of2.body
@@ -363,7 +351,6 @@ function onDeliveredOfServicesFirst(x: ServicesFirstWork, { of: of2 }: Delivered
   }
 }
 
-/** spec/totem/models/simulated.mu:72 */
 function onCrash(x: ServicesFirstWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(6, dropKeys(state.members, setOf<NodeId>([node])))
@@ -403,21 +390,23 @@ const rulesOfServicesFirst: Rules<ServicesFirstConfig, ServicesFirstState> = {
   draft: (before, write) => produce<ServicesFirstState, Open<ServicesFirstState>>(before, write),
 }
 
-/**
- * No application message is delivered on a ring before the greetings of all its members.
- * (spec/totem/models/simulated.mu:52)
- */
+/** No application message is delivered on a ring before the greetings of all its members. */
 export const ServicesFirst: Machine<ServicesFirstConfig, ServicesFirstState> = {
   kind: 'monitor',
   name: 'ServicesFirst',
   module: 'totem/models/simulated',
-  hash: '34dcfb92fcd6c5c970a67a6a142a1ef24606daabb824e1b74ced8ff08ec8be16',
+  hash: $hashes['totem/models/simulated.ServicesFirst'],
   config: settingsOfServicesFirst.fields,
   phases: [],
   state: rulesOfServicesFirst.state,
   timers: [],
   receives: [],
-  hears: [InstalledShape, MovedShape, DeliveredShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [
+    InstalledShape,
+    TransitionalInstalledShape,
+    DeliveredShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
   sends: [],
   emits: [],
   sites: sitesOfServicesFirst,
@@ -476,7 +465,6 @@ function reactOfTimely(name: string): Reaction<TimelyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:96 */
 function onTick(x: TimelyWork, { quiet: since, last: last2, parts }: Tick, node: NodeId): void {
   const { state } = x
   state.quiet = x.wrote(0, since)
@@ -484,20 +472,17 @@ function onTick(x: TimelyWork, { quiet: since, last: last2, parts }: Tick, node:
   x.assert(2, 'formsSoon', since < soon(last2) || together(parts, state.rings, state.members))
 }
 
-/** spec/totem/models/simulated.mu:101 */
 function onInstalledOfTimely(x: TimelyWork, { ring, members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(3, put(state.rings, node, ring))
   state.members = x.wrote(4, put(state.members, node, all))
 }
 
-/** spec/totem/models/simulated.mu:105 */
 function onGatherEntered(x: TimelyWork, node: NodeId): void {
   const { state } = x
   x.assert(5, 'stays', !state.whole || state.quiet < 2000)
 }
 
-/** spec/totem/models/simulated.mu:109 */
 function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -508,7 +493,6 @@ function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
 /**
  * Returns the deadline for forming rings. A node that starts or leaves cleanly announces that at once. A lost node is detected by
  * the token and consensus timeouts, and found again by merge detection. A simultaneous loss and merge may take two such rounds.
- * (spec/totem/models/simulated.mu:90)
  */
 function soon(last2: Disturbance): number {
   if (last2 === 'Boots') return 300
@@ -550,12 +534,12 @@ const rulesOfTimely: Rules<TimelyConfig, TimelyState> = {
   draft: (before, write) => produce<TimelyState, Open<TimelyState>>(before, write),
 }
 
-/** Rings form in time, and stay. (spec/totem/models/simulated.mu:80) */
+/** Rings form in time, and stay. */
 export const Timely: Machine<TimelyConfig, TimelyState> = {
   kind: 'monitor',
   name: 'Timely',
   module: 'totem/models/simulated',
-  hash: 'cabf5fcf3d42637e2106a5e9434878f9a708cf8a6a20f5d9f1ca4d94a7d8b8fb',
+  hash: $hashes['totem/models/simulated.Timely'],
   config: settingsOfTimely.fields,
   phases: [],
   state: rulesOfTimely.state,
@@ -612,20 +596,17 @@ function reactOfSettles(name: string): Reaction<SettlesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:122 */
 function onTickOfSettles(x: SettlesWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   x.assert(0, 'settles', quiet < 10000 || together(parts, state.rings, state.members))
 }
 
-/** spec/totem/models/simulated.mu:123 */
 function onInstalledOfSettles(x: SettlesWork, { ring, members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(1, put(state.rings, node, ring))
   state.members = x.wrote(2, put(state.members, node, all))
 }
 
-/** spec/totem/models/simulated.mu:127 */
 function onCrashOfSettles(x: SettlesWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(3, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -660,15 +641,12 @@ const rulesOfSettles: Rules<SettlesConfig, SettlesState> = {
   draft: (before, write) => produce<SettlesState, Open<SettlesState>>(before, write),
 }
 
-/**
- * Ten seconds after the last disturbance, the expected rings have formed.
- * (spec/totem/models/simulated.mu:117)
- */
+/** Ten seconds after the last disturbance, the expected rings have formed. */
 export const Settles: Machine<SettlesConfig, SettlesState> = {
   kind: 'monitor',
   name: 'Settles',
   module: 'totem/models/simulated',
-  hash: '7d0a5d27d342750b0c7b7fae5638af8fde5e4ee077c01f6f221fafbfb05f4c68',
+  hash: $hashes['totem/models/simulated.Settles'],
   config: settingsOfSettles.fields,
   phases: [],
   state: rulesOfSettles.state,
@@ -721,14 +699,12 @@ function reactOfCalm(name: string): Reaction<CalmWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:139 */
 function onGatherEnteredOfCalm(x: CalmWork, node: NodeId): void {
   const { state } = x
   state.gathered = x.wrote(0, put(state.gathered, node, int((get(state.gathered, node) ?? 0) + 1, '140:23')))
   x.assert(1, 'calm', valueAt(state.gathered, node, '141:18') < 50)
 }
 
-/** spec/totem/models/simulated.mu:143 */
 function onTickOfCalm(x: CalmWork, node: NodeId): void {
   const { state } = x
   state.gathered = x.wrote(2, emptyMap<NodeId, number>())
@@ -757,13 +733,13 @@ const rulesOfCalm: Rules<CalmConfig, CalmState> = {
 
 /**
  * Detects a livelock of joins: no node may enter Gather fifty times between two ticks. Two nodes that answer each other's every join
- * never stop, and keep restarting their timeouts. (spec/totem/models/simulated.mu:135)
+ * never stop, and keep restarting their timeouts.
  */
 export const Calm: Machine<CalmConfig, CalmState> = {
   kind: 'monitor',
   name: 'Calm',
   module: 'totem/models/simulated',
-  hash: '0ead6564f4e394afc13fe5510436520358f0dbc4c2b786e538dd0899a128f3b0',
+  hash: $hashes['totem/models/simulated.Calm'],
   config: settingsOfCalm.fields,
   phases: [],
   state: rulesOfCalm.state,
@@ -818,19 +794,21 @@ function copyOfCompanions(state: CompanionsState): Open<CompanionsState> {
 function reactOfCompanions(name: string): Reaction<CompanionsWork> {
   return match<string, Reaction<CompanionsWork>>(name)
     .with('start', () => () => {})
-    .with('Moved', () => (x, { body, at }) => onMovedOfCompanions(x, body as Moved, at))
+    .with('Moved', () => (x, { body, at }) => onTransitionalInstalledOfCompanions(x, body as TransitionalInstalled, at))
     .with('Installed', () => (x, { body, at }) => onInstalledOfCompanions(x, body as Installed, at))
     .with('crash', () => (x, { at }) => onCrashOfCompanions(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:154 */
-function onMovedOfCompanions(x: CompanionsWork, { members }: Moved, node: NodeId): void {
+function onTransitionalInstalledOfCompanions(
+  x: CompanionsWork,
+  { members }: TransitionalInstalled,
+  node: NodeId,
+): void {
   const { state } = x
   state.came = x.wrote(0, put(state.came, node, members))
 }
 
-/** spec/totem/models/simulated.mu:155 */
 function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
   const old = get(state.last, node)
@@ -855,7 +833,6 @@ function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed
   state.origins = x.wrote(5, keepPairs(state.origins, (r3, o) => has(rings, r3)))
 }
 
-/** spec/totem/models/simulated.mu:166 */
 function onCrashOfCompanions(x: CompanionsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(6, dropKeys(state.last, setOf<NodeId>([node])))
@@ -900,19 +877,18 @@ const rulesOfCompanions: Rules<CompanionsConfig, CompanionsState> = {
 
 /**
  * A transitional configuration holds exactly those members of the new ring that come from the node's previous ring.
- * (spec/totem/models/simulated.mu:147)
  */
 export const Companions: Machine<CompanionsConfig, CompanionsState> = {
   kind: 'monitor',
   name: 'Companions',
   module: 'totem/models/simulated',
-  hash: '6c6c424e8c2416e2e48449aa7365ee62b67b275a9faf00223be744ee70f9d721',
+  hash: $hashes['totem/models/simulated.Companions'],
   config: settingsOfCompanions.fields,
   phases: [],
   state: rulesOfCompanions.state,
   timers: [],
   receives: [],
-  hears: [MovedShape, InstalledShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [TransitionalInstalledShape, InstalledShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
   sends: [],
   emits: [],
   sites: sitesOfCompanions,
@@ -973,7 +949,6 @@ function reactOfResigned(name: string): Reaction<ResignedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:183 */
 function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(0, union(state.all, setOf<NodeId>([node])))
@@ -983,7 +958,6 @@ function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, no
   }
 }
 
-/** spec/totem/models/simulated.mu:190 */
 function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(4, 'aloneFirst', !has(state.gaveUp, node) || same(installed, setOf<NodeId>([node])))
@@ -991,7 +965,6 @@ function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installe
   state.members = x.wrote(6, put(state.members, node, installed))
 }
 
-/** spec/totem/models/simulated.mu:195 */
 function onTickOfResigned(x: ResignedWork, node: NodeId): void {
   const { state } = x
   state.parted = x.wrote(7, state.parted && !state.all.items.every(n => same(get(state.members, n), state.all)))
@@ -1038,13 +1011,12 @@ const rulesOfResigned: Rules<ResignedConfig, ResignedState> = {
 /**
  * A node that failed to receive installs a ring of its own before it rejoins the others. Its missing messages then belong to an old
  * ring, and stall no member. The others continue without it at once, and merge with it soon.
- * (spec/totem/models/simulated.mu:174)
  */
 export const Resigned: Machine<ResignedConfig, ResignedState> = {
   kind: 'monitor',
   name: 'Resigned',
   module: 'totem/models/simulated',
-  hash: '102abe73131ac2cc303ef224f58cc1367cd41cb005ccc5c54d60784fb4d8ccc4',
+  hash: $hashes['totem/models/simulated.Resigned'],
   config: settingsOfResigned.fields,
   phases: [],
   state: rulesOfResigned.state,

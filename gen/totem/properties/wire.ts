@@ -33,6 +33,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type CommitToken,
   CommitTokenShape,
@@ -43,7 +44,7 @@ import {
   type Token,
   TokenShape,
 } from '../../totem/evs/messages.ts'
-import { type Mcasted, McastedShape, type Ring, RingShape } from '../../totem/types.ts'
+import { type Ring, RingShape, type SequencedMessage, SequencedMessageShape } from '../../totem/types.ts'
 
 /**
  * Properties that a packet capture of every correct run of Totem satisfies.
@@ -61,57 +62,44 @@ const { int, itemAt, max, min, mod, range, round, valueAt } = partialOps(file)
 
 /**
  * A datagram was sent by the node that the signal is `at`. `dest` is None until the receiver has sent a datagram itself. Each
- * retransmission is a signal too. (spec/totem/properties/wire.mu:15)
+ * retransmission is a signal too.
  */
 export type TokenSent = Rec & { readonly kind: 'TokenSent'; readonly token: Token; readonly dest: NodeId | null }
 
 /**
  * `at` is the node that sent this copy, which need not be the originator. `path` identifies the destination address.
- * (spec/totem/properties/wire.mu:17)
  */
-export type McastSent = Rec & { readonly kind: 'McastSent'; readonly of: Mcasted; readonly path: number }
+export type McastSent = Rec & { readonly kind: 'McastSent'; readonly of: SequencedMessage; readonly path: number }
 
-/** spec/totem/properties/wire.mu:18 */
 export type JoinSent = Rec & { readonly kind: 'JoinSent'; readonly join: Join }
 
-/** spec/totem/properties/wire.mu:19 */
 export type CommitTokenSent = Rec & {
   readonly kind: 'CommitTokenSent'
   readonly token: CommitToken
   readonly dest: NodeId | null
 }
 
-/** spec/totem/properties/wire.mu:20 */
 export type MergeDetectSent = Rec & { readonly kind: 'MergeDetectSent'; readonly ring: Ring }
 
-/** spec/totem/properties/wire.mu:21 */
 export type HoldCancelSent = Rec & { readonly kind: 'HoldCancelSent'; readonly ring: Ring }
 
-/**
- * A datagram arrived at a node. These signals occur only if the capture shows both ends of the path.
- * (spec/totem/properties/wire.mu:23)
- */
+/** A datagram arrived at a node. These signals occur only if the capture shows both ends of the path. */
 export type TokenArrived = Rec & { readonly kind: 'TokenArrived'; readonly token: Token }
 
-/** spec/totem/properties/wire.mu:24 */
-export type McastArrived = Rec & { readonly kind: 'McastArrived'; readonly of: Mcasted }
+export type McastArrived = Rec & { readonly kind: 'McastArrived'; readonly of: SequencedMessage }
 
-/** spec/totem/properties/wire.mu:26 */
-export type Passed = Rec & { readonly token: Token; readonly sender: NodeId; readonly dest: NodeId | null }
+export type SentToken = Rec & { readonly token: Token; readonly sender: NodeId; readonly dest: NodeId | null }
 
-/**
- * The observations about one ring. An initial value of 0 or -1 means that nothing was seen yet.
- * (spec/totem/properties/wire.mu:29)
- */
-export type Watched = Rec & {
+/** The observations about one ring. An initial value of 0 or -1 means that nothing was seen yet. */
+export type ObservedRing = Rec & {
   readonly born: number
   readonly members: List<NodeId>
   readonly entries: List<Entry>
-  readonly tokens: SortedMap<number, Passed>
+  readonly tokens: SortedMap<number, SentToken>
   readonly top: number
   readonly hops: SortedMap<NodeId, number>
   readonly own: SortedMap<NodeId, number>
-  readonly mcasts: SortedMap<number, Mcasted>
+  readonly mcasts: SortedMap<number, SequencedMessage>
   readonly visit: SortedMap<number, number>
   readonly moreOldAt: number
   readonly recovered: number
@@ -130,7 +118,7 @@ export const McastSentShape: RecordShape = {
   kind: 'record',
   name: 'McastSent',
   tag: true,
-  fields: [{ name: 'of', shape: McastedShape }, { name: 'path', shape: { kind: 'int' } }],
+  fields: [{ name: 'of', shape: SequencedMessageShape }, { name: 'path', shape: { kind: 'int' } }],
 }
 
 export const JoinSentShape: RecordShape = {
@@ -175,12 +163,13 @@ export const McastArrivedShape: RecordShape = {
   kind: 'record',
   name: 'McastArrived',
   tag: true,
-  fields: [{ name: 'of', shape: McastedShape }],
+  fields: [{ name: 'of', shape: SequencedMessageShape }],
 }
 
-export const PassedShape: RecordShape = {
+export const SentTokenShape: RecordShape = {
   kind: 'record',
   name: 'Passed',
+  source: 'SentToken',
   tag: false,
   fields: [
     { name: 'token', shape: TokenShape },
@@ -189,19 +178,20 @@ export const PassedShape: RecordShape = {
   ],
 }
 
-export const WatchedShape: RecordShape = {
+export const ObservedRingShape: RecordShape = {
   kind: 'record',
   name: 'Watched',
+  source: 'ObservedRing',
   tag: false,
   fields: [
     { name: 'born', shape: { kind: 'int' } },
     { name: 'members', shape: { kind: 'list', of: { kind: 'node' } } },
     { name: 'entries', shape: { kind: 'list', of: EntryShape } },
-    { name: 'tokens', shape: { kind: 'map', key: { kind: 'int' }, of: PassedShape } },
+    { name: 'tokens', shape: { kind: 'map', key: { kind: 'int' }, of: SentTokenShape } },
     { name: 'top', shape: { kind: 'int' } },
     { name: 'hops', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
     { name: 'own', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
-    { name: 'mcasts', shape: { kind: 'map', key: { kind: 'int' }, of: McastedShape } },
+    { name: 'mcasts', shape: { kind: 'map', key: { kind: 'int' }, of: SequencedMessageShape } },
     { name: 'visit', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
     { name: 'moreOldAt', shape: { kind: 'int' } },
     { name: 'recovered', shape: { kind: 'int' } },
@@ -210,8 +200,8 @@ export const WatchedShape: RecordShape = {
   ],
 }
 
-const Passed$ = maker<Passed>('token', 'sender', 'dest')
-const Watched$ = maker<Watched>(
+const SentToken$ = maker<SentToken>('token', 'sender', 'dest')
+const ObservedRing$ = maker<ObservedRing>(
   'born',
   'members',
   'entries',
@@ -227,20 +217,17 @@ const Watched$ = maker<Watched>(
   'firstPlain',
 )
 
-/** spec/totem/properties/wire.mu:54 */
-export function isOld(m: Mcasted): boolean {
+export function isOld(m: SequencedMessage): boolean {
   return m.body.kind === 'Old'
 }
 
 /**
  * Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order. A commit token starts at hop 1.
- * (spec/totem/properties/wire.mu:57)
  */
 export function turnOf(members: List<NodeId>, hop: number): NodeId {
   return itemAt(members, mod(hop, size(members), '57:58'), '57:50')
 }
 
-/** spec/totem/properties/wire.mu:59 */
 export function sameEntry(a: Entry, b: Entry): boolean {
   return same(a.oldRing, b.oldRing) && a.aru === b.aru && a.delivered === b.delivered
 }
@@ -248,14 +235,14 @@ export function sameEntry(a: Entry, b: Entry): boolean {
 export interface WireLawsConfig {}
 
 export interface WireLawsState {
-  readonly rings: SortedMap<Ring, Watched>
-  readonly met: number
+  readonly rings: SortedMap<Ring, ObservedRing>
+  /** ringsSeen */ readonly met: number
   /**
    * The highest ring sequence number in each node's joins. The node has left that ring and all earlier ones permanently.
    */
   readonly leftAt: SortedMap<NodeId, number>
   /** The highest ring sequence number that each node has sent. */
-  readonly said: SortedMap<NodeId, number>
+  /** highestSent */ readonly said: SortedMap<NodeId, number>
   readonly armed: SortedSet<Named>
 }
 
@@ -266,7 +253,7 @@ type WireLawsWork = Work<WireLawsConfig, WireLawsState>
 /** The state before `start`. */
 function fresh(): WireLawsState {
   return {
-    rings: emptyMap<Ring, Watched>(),
+    rings: emptyMap<Ring, ObservedRing>(),
     met: 0,
     leftAt: emptyMap<NodeId, number>(),
     said: emptyMap<NodeId, number>(),
@@ -300,7 +287,6 @@ function react(name: string): Reaction<WireLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/properties/wire.mu:120 */
 function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
@@ -331,11 +317,11 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
         '137:24',
       ).items.every(s => madeBy(w, s, node)),
   )
-  let next: Watched = alter(w, { hops: merge(w.hops, mapOf<NodeId, number>([[node, token.hop]])) })
+  let next: ObservedRing = alter(w, { hops: merge(w.hops, mapOf<NodeId, number>([[node, token.hop]])) })
   if (x.asked(18, !has(w.tokens, token.hop))) {
     const all = size(w.tokens) < 128 ? w.tokens : keepPairs(w.tokens, (h, p) => h > int(w.top - 64, '141:98'))
     next = alter(next, {
-      tokens: merge(all, mapOf<number, Passed>([[token.hop, Passed$({ token, sender: node, dest })]])),
+      tokens: merge(all, mapOf<number, SentToken>([[token.hop, SentToken$({ token, sender: node, dest })]])),
     })
   }
   if (x.asked(19, token.moreOld)) {
@@ -352,7 +338,6 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   noteRingSeq(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:175 */
 function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, token.ring)
@@ -362,7 +347,6 @@ function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId):
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:184 */
 function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, of2.ring)
@@ -383,7 +367,7 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
   )
   const fresh2 = holder(w) === node && of2.from === node && of2.seq > countOf(w, w.top)
   x.assert(29, 'sentInOrder', !fresh2 || (get(w.visit, path) ?? 0) <= of2.seq)
-  let next: Watched = w
+  let next: ObservedRing = w
   if (x.asked(30, fresh2)) {
     next = alter(next, { visit: merge(w.visit, mapOf<number, number>([[path, of2.seq]])) })
   }
@@ -391,7 +375,7 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
     const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '203:57') - 512, '203:57')
     const all = edge < 0 ? w.mcasts : keepPairs(w.mcasts, (s, m) => s > edge)
     next = alter(next, {
-      mcasts: merge(all, mapOf<number, Mcasted>([[of2.seq, of2]])),
+      mcasts: merge(all, mapOf<number, SequencedMessage>([[of2.seq, of2]])),
       own: merge(w.own, mapOf<NodeId, number>([[of2.from, Math.max(get(w.own, of2.from) ?? 0, of2.seq)]])),
     })
     if (x.asked(32, isOld(of2))) {
@@ -411,7 +395,6 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
   noteRingSeq(x, node, of2.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:261 */
 function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, of2.ring)
@@ -421,7 +404,6 @@ function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:269 */
 function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   const { state } = x
   x.assert(38, 'ringSeqNeverFalls', join.ringSeq >= (get(state.said, node) ?? 0))
@@ -433,7 +415,6 @@ function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   }
 }
 
-/** spec/totem/properties/wire.mu:280 */
 function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
@@ -461,7 +442,6 @@ function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, no
   noteRingSeq(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:305 */
 function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: NodeId): void {
   const { state } = x
   x.assert(51, 'leftForGood', ring.seq > (get(state.leftAt, node) ?? -1))
@@ -471,13 +451,11 @@ function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: Nod
 
 /**
  * A node may send this for a ring that it has left, since it does not know whether the token is still held there.
- * (spec/totem/properties/wire.mu:311)
  */
 function onHoldCancelSent(x: WireLawsWork, { ring }: HoldCancelSent, node: NodeId): void {
   x.assert(53, 'ofTheRing', mayBeOf(node, watched(x, ring).members))
 }
 
-/** spec/totem/properties/wire.mu:315 */
 function noteRingSeq(x: WireLawsWork, node: NodeId, seq: number): void {
   const { state } = x
   if (x.asked(0, (get(state.said, node) ?? -1) < seq)) {
@@ -487,9 +465,8 @@ function noteRingSeq(x: WireLawsWork, node: NodeId, seq: number): void {
 
 /**
  * Stores a ring's record. At most 32 rings are kept, because no join ends a ring whose members have all crashed.
- * (spec/totem/properties/wire.mu:320)
  */
-function storeRing(x: WireLawsWork, ring: Ring, w: Watched): void {
+function storeRing(x: WireLawsWork, ring: Ring, w: ObservedRing): void {
   const { state } = x
   if (x.asked(2, !has(state.rings, ring))) {
     state.met = x.wrote(3, int(state.met + 1, '322:20'))
@@ -501,10 +478,7 @@ function storeRing(x: WireLawsWork, ring: Ring, w: Watched): void {
   state.rings = x.wrote(6, put(state.rings, ring, w))
 }
 
-/**
- * Drops each ring that all its members have left. If the members are unknown, the representative alone counts.
- * (spec/totem/properties/wire.mu:332)
- */
+/** Drops each ring that all its members have left. If the members are unknown, the representative alone counts. */
 function forget(x: WireLawsWork): void {
   const { state } = x
   state.rings = x.wrote(
@@ -518,18 +492,17 @@ function forget(x: WireLawsWork): void {
   )
 }
 
-/** spec/totem/properties/wire.mu:71 */
-function watched({ state }: WireLawsReading, ring: Ring): Watched {
+function watched({ state }: WireLawsReading, ring: Ring): ObservedRing {
   return get(state.rings, ring) ??
-    Watched$({
+    ObservedRing$({
       born: state.met,
       members: List.of<NodeId>(),
       entries: List.of<Entry>(),
-      tokens: emptyMap<number, Passed>(),
+      tokens: emptyMap<number, SentToken>(),
       top: -1,
       hops: emptyMap<NodeId, number>(),
       own: emptyMap<NodeId, number>(),
-      mcasts: emptyMap<number, Mcasted>(),
+      mcasts: emptyMap<number, SequencedMessage>(),
       visit: emptyMap<number, number>(),
       moreOldAt: 0,
       recovered: 0,
@@ -538,30 +511,26 @@ function watched({ state }: WireLawsReading, ring: Ring): Watched {
     })
 }
 
-/** spec/totem/properties/wire.mu:89 */
 function mayBeOf(node: NodeId, members: List<NodeId>): boolean {
   return size(members) === 0 || includes(members, node)
 }
 
-/** Whether `node` may have been sent the token of this hop. (spec/totem/properties/wire.mu:91) */
-function mayHold(w: Watched, hop: number, node: NodeId): boolean {
+/** Whether `node` may have been sent the token of this hop. */
+function mayHold(w: ObservedRing, hop: number, node: NodeId): boolean {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return true
   return given2.dest === null || given2.dest === node
 }
 
-/** Returns the receiver of the highest token seen. (spec/totem/properties/wire.mu:99) */
-function holder(w: Watched): NodeId | null {
+/** Returns the receiver of the highest token seen. */
+function holder(w: ObservedRing): NodeId | null {
   const given2 = get(w.tokens, w.top)
   if (given2 === null) return null
   return size(w.members) !== 0 ? turnOf(w.members, int(w.top + 1, '103:65')) : given2.dest
 }
 
-/**
- * Returns the `seq` of the token of this hop, or -1 if that token is unknown.
- * (spec/totem/properties/wire.mu:107)
- */
-function countOf(w: Watched, hop: number): number {
+/** Returns the `seq` of the token of this hop, or -1 if that token is unknown. */
+function countOf(w: ObservedRing, hop: number): number {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return -1
   return given2.token.seq
@@ -569,47 +538,38 @@ function countOf(w: Watched, hop: number): number {
 
 /**
  * Returns the hop up to which all sequence numbers belong to encapsulated old messages. A member stays in Recovery for its first
- * four visits, and for four more after a token with `moreOld`. (spec/totem/properties/wire.mu:116)
+ * four visits, and for four more after a token with `moreOld`.
  */
-function recoveryUntil(w: Watched): number {
+function recoveryUntil(w: ObservedRing): number {
   return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '116:76')
 }
 
-/** spec/totem/properties/wire.mu:155 */
-function isSame(w: Watched, token: Token, node: NodeId): boolean {
+function isSame(w: ObservedRing, token: Token, node: NodeId): boolean {
   const given2 = get(w.tokens, token.hop)
   if (given2 === null) return true
   return same(given2.token, token) && given2.sender === node
 }
 
-/**
- * Tests whether the token's `seq` is at least that of earlier hops, and at most that of later ones.
- * (spec/totem/properties/wire.mu:163)
- */
-function inLine(w: Watched, token: Token): boolean {
+/** Tests whether the token's `seq` is at least that of earlier hops, and at most that of later ones. */
+function inLine(w: ObservedRing, token: Token): boolean {
   if (token.hop > w.top) {
     return countOf(w, w.top) <= token.seq
   }
   return pairs(w.tokens).every(([h, p]) => h < token.hop ? p.token.seq <= token.seq : p.token.seq >= token.seq)
 }
 
-/** spec/totem/properties/wire.mu:167 */
-function madeBy(w: Watched, seq: number, node: NodeId): boolean {
+function madeBy(w: ObservedRing, seq: number, node: NodeId): boolean {
   const m = get(w.mcasts, seq)
   if (m === null) return true
   return m.from === node
 }
 
-/** spec/totem/properties/wire.mu:180 */
-function sentAs(w: Watched, token: Token): boolean {
+function sentAs(w: ObservedRing, token: Token): boolean {
   return same(valueAt(w.tokens, token.hop, '180:52').token, token)
 }
 
-/**
- * These return the originator's previous and next message, if all messages in between were captured.
- * (spec/totem/properties/wire.mu:226)
- */
-function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
+/** These return the originator's previous and next message, if all messages in between were captured. */
+function lastBefore(all: SortedMap<number, SequencedMessage>, of2: SequencedMessage): SequencedMessage | null {
   let seq: number = int(of2.seq - 1, '227:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
     round(turn, 2000, '228:5')
@@ -618,8 +578,7 @@ function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | nu
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:231 */
-function firstAfter(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
+function firstAfter(all: SortedMap<number, SequencedMessage>, of2: SequencedMessage): SequencedMessage | null {
   let seq: number = int(of2.seq + 1, '232:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
     round(turn, 2000, '233:5')
@@ -628,8 +587,7 @@ function firstAfter(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | nu
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:236 */
-function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId): boolean {
+function isOfAnother(all: SortedMap<number, SequencedMessage>, seq: number, node: NodeId): boolean {
   const m = get(all, seq)
   if (m === null) return false
   return m.from !== node
@@ -637,14 +595,12 @@ function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId)
 
 /**
  * Only an announced continuation is required. An unannounced one is allowed, since a message may have begun on an older ring.
- * (spec/totem/properties/wire.mu:244)
  */
-function isContinued(first2: Mcasted | null, second: Mcasted | null): boolean {
+function isContinued(first2: SequencedMessage | null, second: SequencedMessage | null): boolean {
   return goesOn(first2) === 0 || second === null || continues(second) === goesOn(first2)
 }
 
-/** spec/totem/properties/wire.mu:246 */
-function goesOn(m: Mcasted | null): number {
+function goesOn(m: SequencedMessage | null): number {
   if (m === null) return 0
   const it = m.body
   if (it.kind === 'Packet') {
@@ -654,8 +610,7 @@ function goesOn(m: Mcasted | null): number {
   return 0
 }
 
-/** spec/totem/properties/wire.mu:253 */
-function continues(m: Mcasted | null): number {
+function continues(m: SequencedMessage | null): number {
   if (m === null) return 0
   const it = m.body
   if (it.kind === 'Packet') {
@@ -730,22 +685,26 @@ const sites: readonly Site[] = [
 
 const rules: Rules<WireLawsConfig, WireLawsState> = {
   state: [
-    { name: 'rings', shape: { kind: 'map', key: RingShape, of: WatchedShape }, durable: false },
-    { name: 'met', shape: { kind: 'int' }, durable: false },
+    { name: 'rings', shape: { kind: 'map', key: RingShape, of: ObservedRingShape }, durable: false },
+    { name: 'met', source: 'ringsSeen', shape: { kind: 'int' }, durable: false },
     { name: 'leftAt', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
-    { name: 'said', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    {
+      name: 'said',
+      source: 'highestSent',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } },
+      durable: false,
+    },
   ],
   fresh,
   react,
   draft: (before, write) => produce<WireLawsState, Open<WireLawsState>>(before, write),
 }
 
-/** spec/totem/properties/wire.mu:61 */
 export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'totem/properties/wire',
-  hash: '39d6184f21bc1e0d6820d857d96b3f7def1097b9b6044307f3c2a1bad32bb010',
+  hash: $hashes['totem/properties/wire.WireLaws'],
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -770,3 +729,9 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
+
+// The serialised names, for programs that import them.
+export type Passed = SentToken
+export const PassedShape = SentTokenShape
+export type Watched = ObservedRing
+export const WatchedShape = ObservedRingShape

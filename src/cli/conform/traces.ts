@@ -1,12 +1,13 @@
 import pc from 'picocolors'
 import { conform, type Selection } from '../../../conformance/checker/traces/conform.ts'
 import type { Judgement } from '../../../conformance/checker/traces/judgement.ts'
-import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
+import { linkRelease } from '../../../conformance/checker/traces/linked-release.ts'
 import { hasUserMachine } from '../../../conformance/checker/traces/own.ts'
 import { conformPlain } from '../../../conformance/checker/traces/plain/conform.ts'
 import { type Mapping, parseMapping } from '../../../conformance/checker/traces/plain/mapping.ts'
 import { conformAcrossReleases } from '../../../conformance/checker/traces/releases.ts'
 import { chainsOf, firstHeaderOf } from '../../../conformance/checker/traces/segments.ts'
+import { notProvided } from '../../core/external.ts'
 import { isPlainTrace, isRecordedTrace } from '../../formats/input/detect.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
@@ -60,10 +61,10 @@ export async function checkTraceFiles(
   // In a project, a trace of an earlier version of the spec is checked against the current version.
   const edited = own && spec === undefined ? editedSince(files, program) : []
   if (!plain && edited.length === 0) {
-    const laws = { ...(await lawsOf(program, model)), mixed }
+    const release = { ...(await linkRelease(program, model)), mixed }
     keepHeapTight()
     return unlessExtern(
-      spec === undefined ? await conformAcrossReleases(files, laws, options) : conform(files, laws, options),
+      spec === undefined ? await conformAcrossReleases(files, release, options) : conform(files, release, options),
     )
   }
   if (options.since !== undefined || options.until !== undefined)
@@ -101,7 +102,7 @@ async function provideFrom(app: string, program: TProgram): Promise<string | und
 function unlessExtern(judgement: Judgement): Judgement {
   if (judgement.judgement !== 'rejected') return judgement
   const { rejection, ...rest } = judgement
-  if (!rejection.why.includes('this extern function is not implemented')) return judgement
+  if (!rejection.why.includes(notProvided)) return judgement
   const why = `${rejection.file}:${rejection.line}: ${rejection.why}; --app FILE provides extern functions`
   return { ...rest, judgement: 'undetermined', reasons: [why], diagnostics: [] }
 }

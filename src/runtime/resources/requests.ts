@@ -1,5 +1,5 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import { type Answer, type Cluster, satellitesOf } from '../../../gen/cluster/messages.ts'
+import { type Cluster, type RequestAnswered, satellitesOf } from '../../../gen/cluster/messages.ts'
 import type { NoSpace } from '../../../gen/cluster/replication/storage.ts'
 import type { Stale } from '../../../gen/cluster/replication.ts'
 import {
@@ -9,6 +9,7 @@ import {
   type TicketSituation,
   ticketOrder,
 } from '../../../gen/cluster/ticket-requests.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { rec, type Value } from '../../core/value.ts'
@@ -98,7 +99,7 @@ export function createRequests(
     const id = ++count
     const { quorate: wasQuorate, ring } = controller()
     const answer = new Promise<boolean | Refused>(resolve => waiting.set(id, resolve))
-    sendSignal(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
+    sendSignal(rec({ kind: tags.SubmitRequest, id, order: rec({ kind, ...fields }) }))
     // A ticket's lease runs while its request waits, and the ticket's member repeats the request by itself.
     let timeoutMs = 'ticket' in fields ? stableRingMs : patience()
     let done = await awaitWithTimeout(system.clock, timeoutMs, answer)
@@ -116,8 +117,9 @@ export function createRequests(
     if (done === undefined) sendSignal(rec({ kind: 'Withdraw', id }))
     const slow = done === undefined && isSameRing()
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
-    if (controller().quorate) return { error: `${why}; ${unconfirmed}` }
-    return { error: `this partition has no quorum${wasQuorate ? `; ${unconfirmed}` : ''}. ${quorumAdvice}` }
+    if (controller().quorate) return { error: `${why}; ${unconfirmed}`, code: 'unconfirmed' }
+    if (!wasQuorate) return { error: `this partition has no quorum. ${quorumAdvice}` }
+    return { error: `this partition has no quorum; ${unconfirmed}. ${quorumAdvice}`, code: 'unconfirmed' }
   }
 
   /** Gives a CIB to a ring that has none. The barrier shows that all members have adopted it. */
@@ -138,7 +140,7 @@ export function createRequests(
   function withNode(name: string, then: (id: NodeId) => Result | Promise<Result>): Result | Promise<Result> {
     const satellites = satellitesOf(cluster()).items.map(id => ({ id, name: nameIn(cluster(), id) }))
     const id = [...nodes(), ...satellites].find(one => one.name === name || String(one.id) === name)?.id
-    return id === undefined ? { error: `there is no node ${name}` } : then(id)
+    return id === undefined ? { error: `there is no node ${name}`, code: 'not-found' } : then(id)
   }
 
   async function setTicket({ ticket, granted, until, standby = false }: TicketRequest): Promise<Json> {
@@ -186,7 +188,10 @@ export function createRequests(
     if (cluster().cib.nodes.items.some(({ peer }) => peer?.histories.items.some(one => one.name === name)))
       return then()
     const known = (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
-    return { error: `there is no resource ${name}; there are ${known.slice(0, 20).join(', ') || 'none'}` }
+    return {
+      error: `there is no resource ${name}; there are ${known.slice(0, 20).join(', ') || 'none'}`,
+      code: 'not-found',
+    }
   }
 
   function cleanUp({
@@ -241,17 +246,23 @@ export function createRequests(
     ask,
     order,
     editor,
-    retire: () => sendSignal(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
+    retire: () =>
+      sendSignal(rec({ kind: tags.SubmitRequest, id: ++count, order: rec({ kind: tags.RequestShutdown }) })),
     handlerFor: kind => {
       if (kind === 'Synchronized') return () => onSynchronized?.()
       if (kind === 'Stale')
-        return signal => waiting.get((signal as Stale).id)?.({ error: 'the CIB has changed meanwhile', stale: true })
+        return signal => waiting.get((signal as Stale).id)?.({ error: 'the CIB has changed meanwhile', code: 'stale' })
       if (kind === 'NoSpace')
         return signal => {
           const { id, node: full, refused } = signal as NoSpace
-          waiting.get(id)?.({ error: noSpaceText(nameIn(cluster(), full), refused) })
+          waiting.get(id)?.({
+            error: noSpaceText(nameIn(cluster(), full), refused),
+            code: refused ? 'failed' : 'unconfirmed',
+          })
         }
-      return kind === 'Answer' ? signal => waiting.get((signal as Answer).id)?.((signal as Answer).done) : undefined
+      return kind === tags.RequestAnswered
+        ? signal => waiting.get((signal as RequestAnswered).id)?.((signal as RequestAnswered).done)
+        : undefined
     },
   }
 }

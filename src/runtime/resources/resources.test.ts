@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
@@ -80,7 +81,7 @@ describe('the resource service', () => {
     await rest()
     expect(asked).toMatchObject([{ resource: 'web', task: 'start', timeout: 5_000 }])
     expect(inputs).toEqual([
-      rec({ kind: 'Ended', job: start, ending: rec({ status: 0, code: 0, at: 1_000, reason: '' }) }),
+      rec({ kind: tags.AgentExited, job: start, ending: rec({ status: 0, code: 0, at: 1_000, reason: '' }) }),
     ])
     expect(logged).toEqual(['start of web done'])
   })
@@ -117,8 +118,8 @@ describe('the resource service', () => {
     const target = { name: 'beta', id: 2 }
     expect(asked[0]).toMatchObject({ device: { resource: 'power', type: 'fence_test' }, target, timeout: 9_000 })
     expect(inputs).toMatchObject([
-      { kind: 'Shot', done: true },
-      { kind: 'Shot', node: 2, done: false },
+      { kind: tags.FenceAgentResult, done: true },
+      { kind: tags.FenceAgentResult, node: 2, done: false },
     ])
     expect(logged).toEqual([
       'reboot of beta by power, since it is unseen (startup fencing)',
@@ -138,7 +139,7 @@ describe('an order', () => {
   test('is done when the ring has delivered it', async () => {
     const { resources, inputs, emit } = stage()
     const answer = resources.ask(confirm)
-    expect(inputs).toEqual([rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })])
+    expect(inputs).toEqual([rec({ kind: tags.SubmitRequest, id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })])
     emit('Answer', { id: 7, done: false })
     emit('Answer', { id: 1, done: true })
     expect(await answer).toEqual({ done: true })
@@ -159,7 +160,7 @@ describe('an order', () => {
     await vi.advanceTimersByTimeAsync(2 * 17_600 + 14_999)
     expect(inputs.map(one => one.kind)).toEqual(['Ask'])
     await vi.advanceTimersByTimeAsync(1)
-    expect(await answer).toEqual({ error: expect.stringContaining('may still take effect') })
+    expect(await answer).toEqual({ error: expect.stringContaining('may still take effect'), code: 'unconfirmed' })
     expect(inputs.map(one => one.kind)).toEqual(['Ask', 'Withdraw'])
   })
   test('for an expired lease revokes the ticket, and is not repeated on the same ring', async () => {
@@ -181,7 +182,7 @@ describe('an order', () => {
     [{ do: 'resources-configure', cib: '<cib>\n<configuration>' }, '2:16: unclosed tag: configuration'],
   ] as const)('that is invalid is not sent: %j', async (request, error) => {
     const { resources, inputs } = stage()
-    expect(await resources.ask(request)).toEqual({ error })
+    expect(await resources.ask(request)).toMatchObject({ error })
     expect(inputs).toEqual([])
   })
 })

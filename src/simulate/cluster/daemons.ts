@@ -1,5 +1,6 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { oldestProtocol } from '../../../gen/cluster/versions.ts'
+import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
@@ -13,8 +14,10 @@ import { StoreError } from '../../runtime/host/store.ts'
 import { startLive } from '../../runtime/node/live.ts'
 import { clusterOf } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
+import { Stalled } from '../../runtime/resources/planning/deliveries.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { nodeCib } from '../../runtime/tickets/node-cib.ts'
+import { UnreadableCluster } from '../../runtime/tickets/site.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 import { controllerMachines, controllerParentMachines } from '../../spec-loader/stacks.ts'
 import { agentsOf } from './agents.ts'
@@ -48,7 +51,7 @@ export type Spec = (name: string) => AnyMachine
 type Start = (process: Process) => Promise<Daemon>
 
 const restartDelay = 5000
-const observedInputs = ['Shot', 'Ended', 'ParametersCompared']
+const observedInputs = [tags.FenceAgentResult, tags.AgentExited, 'ParametersCompared']
 
 /** Thrown when a configuration or an option of the simulation is invalid. */
 export class ConfigurationError extends Error {}
@@ -137,10 +140,9 @@ async function runDaemon(world: World, machine: Machine, unit: Unit, start: Star
 
 /** A daemon cannot start without its disk, and halts if its controller stands still. */
 function isExcused({ machine, host }: Process, error: Error): boolean {
-  if (error.message.startsWith('the controller makes no progress'))
-    return hasDelayedPlan(machine) && !mustAbandonPlans(machine)
+  if (error instanceof Stalled) return hasDelayedPlan(machine) && !mustAbandonPlans(machine)
   const isStarting = error instanceof PortError || (error.message.includes('EROFS') && !host?.halted())
-  return isStarting || error.message.startsWith('--floating cannot read')
+  return isStarting || error instanceof UnreadableCluster
 }
 
 function optionsOf(

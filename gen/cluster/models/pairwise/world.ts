@@ -49,22 +49,20 @@ import {
 import type { Request } from '../../../cluster/fencer.ts'
 import { type ActiveSinceBoot, ActiveSinceBootShape } from '../../../cluster/gate/roles.ts'
 import {
-  type Ask,
-  AskShape,
-  type CibWord,
+  type AgentExited,
+  AgentExitedShape,
   type ClockRead,
   ClockReadShape,
+  type ClusterRequest,
   type CompareParameters,
   CompareParametersShape,
-  type Ended,
-  EndedShape,
+  type ControllerMessage,
   type FencingNeeded,
   FencingNeededShape,
   type Finished,
   FinishedShape,
   type Inherited,
   InheritedShape,
-  type Order,
   type ParametersCompared,
   ParametersComparedShape,
   type Planned,
@@ -73,8 +71,10 @@ import {
   ReadClockShape,
   type Reconfigured,
   ReconfiguredShape,
-  type Run,
-  RunShape,
+  type RunAgent,
+  RunAgentShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../../cluster/messages.ts'
@@ -90,10 +90,10 @@ import {
   type Mend,
   MendShape,
   type Ordered,
+  type OrderedMessage,
   OrderedShape,
   type Part,
   PartShape,
-  type Said,
   type Unplug,
   UnplugShape,
 } from '../../../cluster/models/abstract-ring.ts'
@@ -108,8 +108,9 @@ import {
   ticketRole,
 } from '../../../cluster/models/pairwise/features.ts'
 import { labelIn, probe } from '../../../cluster/models/world.ts'
-import { type Ending, type Instance, type Job, JobShape, isProbe } from '../../../cluster/outcomes.ts'
+import { type AgentResult, type Instance, type Job, JobShape, isProbe } from '../../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape } from '../../../cluster/properties.ts'
+import { $hashes } from '../../../hashes.ts'
 import type { LocalTime } from '../../../policy/dates.ts'
 import {
   exitError,
@@ -143,19 +144,14 @@ import { type Regular, RegularShape } from '../../../totem/types.ts'
 const file = 'spec/cluster/models/pairwise/world.mu'
 const { $oneOf, int, itemAt, max, valueAt } = partialOps(file)
 
-/**
- * An active resource, and the label of the parameters that it runs with.
- * (spec/cluster/models/pairwise/world.mu:32)
- */
+/** An active resource, and the label of the parameters that it runs with. */
 export type ActiveCopy = Rec & { readonly role: number; readonly definition: string }
 
-/** spec/cluster/models/pairwise/world.mu:33 */
 export type AgentRun = Rec & { readonly node: NodeId; readonly job: Job; readonly definition: string }
 
 /**
  * `Haste`: the next errand does not wait for the transition. `LoneRestart`: both daemons die, and that of node 2 returns first.
  * `TicketAndNodeLoss`: node 1 loses its power, and the site its ticket, as when the ticket daemon ran there.
- * (spec/cluster/models/pairwise/world.mu:37)
  */
 export type Mishap =
   | Rec & { readonly kind: 'DaemonDeath'; readonly node: NodeId }
@@ -165,25 +161,19 @@ export type Mishap =
   | Rec & { readonly kind: 'LoneRestart' }
   | Rec & { readonly kind: 'TicketAndNodeLoss' }
 
-/** spec/cluster/models/pairwise/world.mu:40 */
 export type DirectorMove =
   | Rec & { readonly kind: 'Continue' }
   | Rec & { readonly kind: 'Strike'; readonly _1: Mishap }
   | Rec & { readonly kind: 'Propose'; readonly node: NodeId; readonly job: Job }
 
-/** spec/cluster/models/pairwise/world.mu:42 */
 export type AwaitsBoot = Rec & { readonly kind: 'AwaitsBoot' }
 
-/** spec/cluster/models/pairwise/world.mu:43 */
 export type MayBoot = Rec & { readonly kind: 'MayBoot' }
 
-/** spec/cluster/models/pairwise/world.mu:44 */
 export type FencingBusy = Rec & { readonly kind: 'FencingBusy'; readonly busy: boolean }
 
-/** spec/cluster/models/pairwise/world.mu:45 */
 export type AgentCalled = Rec & { readonly kind: 'AgentCalled'; readonly job: Job; readonly definition: string }
 
-/** spec/cluster/models/pairwise/world.mu:46 */
 export type AgentEnded = Rec & {
   readonly kind: 'AgentEnded'
   readonly job: Job
@@ -191,23 +181,17 @@ export type AgentEnded = Rec & {
   readonly active: SortedMap<string, ActiveCopy>
 }
 
-/** spec/cluster/models/pairwise/world.mu:47 */
 export type MachineState = Rec & {
   readonly kind: 'MachineState'
   readonly active: SortedMap<string, ActiveCopy>
   readonly now: number
 }
 
-/** spec/cluster/models/pairwise/world.mu:48 */
 export type RunErrand = Rec & { readonly kind: 'RunErrand'; readonly errand: Errand }
 
-/**
- * For monitors: an errand, a fault or a repair; the beginning of an agent; and a failure.
- * (spec/cluster/models/pairwise/world.mu:51)
- */
+/** For monitors: an errand, a fault or a repair; the beginning of an agent; and a failure. */
 export type Disturbed = Rec & { readonly kind: 'Disturbed' }
 
-/** spec/cluster/models/pairwise/world.mu:52 */
 export type AgentBegan = Rec & {
   readonly kind: 'AgentBegan'
   readonly machine: NodeId
@@ -215,7 +199,6 @@ export type AgentBegan = Rec & {
   readonly healthy: boolean
 }
 
-/** spec/cluster/models/pairwise/world.mu:53 */
 export type AgentFailed = Rec & { readonly kind: 'AgentFailed'; readonly machine: NodeId; readonly job: Job }
 
 export const ActiveCopyShape: RecordShape = {
@@ -332,8 +315,8 @@ const Haste$ = maker<Mishap>('kind')
 const LoneRestart$ = maker<Mishap>('kind')
 const TicketAndNodeLoss$ = maker<Mishap>('kind')
 const move$ = maker<Named>('kind')
-const Proposal$ = maker<CibWord>('kind', 'node', 'job')
-const Said$ = maker<Said>('word', 'from')
+const Proposal$ = maker<ControllerMessage>('kind', 'node', 'job')
+const OrderedMessage$ = maker<OrderedMessage>('word', 'from')
 const Ordered$ = maker<Ordered>('kind', 'words', 'transitional')
 const AgentRun$ = maker<AgentRun>('node', 'job', 'definition')
 const AgentBegan$ = maker<AgentBegan>('kind', 'machine', 'job', 'healthy')
@@ -357,21 +340,21 @@ const Continue$ = maker<DirectorMove>('kind')
 const Strike$ = maker<DirectorMove>('kind', '_1')
 const Propose$ = maker<DirectorMove>('kind', 'node', 'job')
 const AwaitsBoot$ = maker<AwaitsBoot>('kind')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
 const ReadClock$ = maker<ReadClock>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const ActiveSinceBoot$ = maker<ActiveSinceBoot>('kind', 'instances')
 const JoinRing$ = maker<JoinRing>('kind')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
-const CleanUp$ = maker<Order>('kind', 'cleanup')
-const Ask$ = maker<Ask>('kind', 'id', 'order')
-const Configure$ = maker<Order>('kind', 'cluster', 'changed')
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
+const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const LocalTime$ = maker<LocalTime>('utc', 'offset')
 const ClockRead$ = maker<ClockRead>('kind', 'reading')
-const Ended$ = maker<Ended>('kind', 'job', 'ending')
+const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 const AgentCalled$ = maker<AgentCalled>('kind', 'job', 'definition')
 const FencingBusy$ = maker<FencingBusy>('kind', 'busy')
 
@@ -388,14 +371,12 @@ export const allMishaps: SortedSet<Mishap> = setOf<Mishap>(
   ],
 )
 
-/** spec/cluster/models/pairwise/world.mu:55 */
 export function monitorCode(active: SortedMap<string, ActiveCopy>, name2: string): number {
   return !has(active, name2)
     ? exitNotRunning
     : valueAt(active, name2, '56:53').role === promoted ? exitPromoted : exitOk
 }
 
-/** spec/cluster/models/pairwise/world.mu:57 */
 export function otherThan(node: NodeId): NodeId {
   return node === 1 ? 2 : 1
 }
@@ -490,12 +471,10 @@ function reactOfDirector(name: string): Reaction<DirectorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:89 */
 function onStart(x: DirectorWork): void {
   x.arm(move, 1000)
 }
 
-/** spec/cluster/models/pairwise/world.mu:90 */
 function onMove(x: DirectorWork): void {
   const { state } = x
   x.arm(move, 1000)
@@ -513,7 +492,9 @@ function onMove(x: DirectorWork): void {
     x.send(
       Ordered$({
         kind: 'Ordered',
-        words: List.of<Said>(Said$({ word: Proposal$({ kind: 'Proposal', node, job }), from: node })),
+        words: List.of<OrderedMessage>(
+          OrderedMessage$({ word: Proposal$({ kind: 'Proposal', node, job }), from: node }),
+        ),
         transitional: false,
       }),
       state.split ? setOf<NodeId>([node]) : state.admitted,
@@ -521,13 +502,11 @@ function onMove(x: DirectorWork): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:177 */
 function onAwaitsBoot(x: DirectorWork, node: NodeId): void {
   const { state } = x
   state.booting = x.wrote(35, union(state.booting, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/pairwise/world.mu:178 */
 function onFencingBusy(x: DirectorWork, { busy }: FencingBusy, node: NodeId): void {
   const { state } = x
   state.fencers = x.wrote(
@@ -536,14 +515,12 @@ function onFencingBusy(x: DirectorWork, { busy }: FencingBusy, node: NodeId): vo
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:189 */
 function onGone(x: DirectorWork, { peer }: Gone): void {
   const { state } = x
   state.admitted = x.wrote(37, without(state.admitted, setOf<NodeId>([peer])))
   state.fencers = x.wrote(38, without(state.fencers, setOf<NodeId>([peer])))
 }
 
-/** spec/cluster/models/pairwise/world.mu:193 */
 function onPoweredOff(x: DirectorWork, { machine }: PoweredOff): void {
   const { state } = x
   state.machines = x.wrote(39, put(state.machines, machine, emptyMap<string, ActiveCopy>()))
@@ -552,10 +529,7 @@ function onPoweredOff(x: DirectorWork, { machine }: PoweredOff): void {
   state.ailing = x.wrote(42, without(state.ailing, setOf<NodeId>([machine])))
 }
 
-/**
- * A resource has a role from the beginning of its start or promotion to the end of its stop or demotion.
- * (spec/cluster/models/pairwise/world.mu:203)
- */
+/** A resource has a role from the beginning of its start or promotion to the end of its stop or demotion. */
 function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: NodeId): void {
   const { config, state } = x
   state.begun = x.wrote(43, true)
@@ -581,7 +555,6 @@ function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: 
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:120 */
 function proceed(x: DirectorWork): void {
   const { config, state } = x
   const run = config.features.slowNode === 1 ? last(state.agents) : first(state.agents)
@@ -605,7 +578,6 @@ function proceed(x: DirectorWork): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:138 */
 function strike(x: DirectorWork, mishap: Mishap): void {
   const { state } = x
   state.struck = x.wrote(5, true)
@@ -631,7 +603,6 @@ function strike(x: DirectorWork, mishap: Mishap): void {
   state.errands = x.wrote(7, List.of<Errand>())
 }
 
-/** spec/cluster/models/pairwise/world.mu:161 */
 function runErrand(x: DirectorWork): void {
   const { state } = x
   const errand = itemAt(state.errands, 0, '162:11')
@@ -658,7 +629,6 @@ function runErrand(x: DirectorWork): void {
   state.errands = x.wrote(9, drop(state.errands, 1))
 }
 
-/** spec/cluster/models/pairwise/world.mu:181 */
 function boot(x: DirectorWork, node: NodeId): void {
   const { state } = x
   state.booting = x.wrote(10, without(state.booting, setOf<NodeId>([node])))
@@ -668,7 +638,6 @@ function boot(x: DirectorWork, node: NodeId): void {
   x.send(MayBoot$({ kind: 'MayBoot' }), node)
 }
 
-/** spec/cluster/models/pairwise/world.mu:221 */
 function end(x: DirectorWork, run: AgentRun): void {
   const { config, state } = x
   state.agents = x.wrote(13, without(state.agents, setOf<AgentRun>([run])))
@@ -694,7 +663,6 @@ function end(x: DirectorWork, run: AgentRun): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:241 */
 function perform(x: DirectorWork, run: AgentRun): number {
   const { state } = x
   const node = run.node
@@ -770,7 +738,6 @@ function perform(x: DirectorWork, run: AgentRun): number {
   return exitOk
 }
 
-/** spec/cluster/models/pairwise/world.mu:272 */
 function fail(x: DirectorWork, node: NodeId, job: Job): void {
   const { state } = x
   state.scarred = x.wrote(30, union(state.scarred, setOf<NodeId>([node])))
@@ -784,7 +751,6 @@ function fail(x: DirectorWork, node: NodeId, job: Job): void {
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:279 */
 function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
   const { state } = x
   const role: TrueRole = (roleOn(x, node, name2) === promoted
@@ -802,7 +768,6 @@ function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:287 */
 function setRole(x: DirectorWork, node: NodeId, name2: string, role: number, definition: string): void {
   const { state } = x
   state.machines = x.wrote(
@@ -820,19 +785,16 @@ function setRole(x: DirectorWork, node: NodeId, name2: string, role: number, def
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:86 */
 function finished({ state }: DirectorReading): boolean {
   return size(state.agents) === 0 && size(state.errands) === 0 && size(state.admitted) === 2 && !state.split
 }
 
-/** spec/cluster/models/pairwise/world.mu:87 */
 function roleOn({ state }: DirectorReading, node: NodeId, name2: string): number {
   return has(valueAt(state.machines, node, '87:55'), name2)
     ? valueAt(valueAt(state.machines, node, '87:75'), name2, '87:75').role
     : stopped
 }
 
-/** spec/cluster/models/pairwise/world.mu:104 */
 function moves(x: DirectorReading): SortedSet<DirectorMove> {
   const { config, state } = x
   let all: SortedSet<DirectorMove> = setOf<DirectorMove>([Continue$({ kind: 'Continue' })])
@@ -850,7 +812,6 @@ function moves(x: DirectorReading): SortedSet<DirectorMove> {
   return all
 }
 
-/** spec/cluster/models/pairwise/world.mu:114 */
 function isPossible({ state }: DirectorReading, mishap: Mishap): boolean {
   if (mishap.kind === 'Haste') return size(state.agents) !== 0 && size(state.errands) !== 0
   if (mishap.kind === 'TicketAndNodeLoss') return includes(state.errands, 'RevokeTicket') &&
@@ -858,12 +819,11 @@ function isPossible({ state }: DirectorReading, mishap: Mishap): boolean {
   return true
 }
 
-/** spec/cluster/models/pairwise/world.mu:219 */
 function isFaulty({ config }: DirectorGiven, node: NodeId): boolean {
   return node === 1 || config.features.everywhere || config.features.failing === taskMigrateFrom
 }
 
-/** The first guarantee. (spec/cluster/models/pairwise/world.mu:294) */
+/** The first guarantee. */
 function isActiveOnce(x: DirectorReading): boolean {
   const { config, state } = x
   return intersect(
@@ -876,7 +836,6 @@ function isActiveOnce(x: DirectorReading): boolean {
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:297 */
 function areOppositesApart(x: DirectorReading): boolean {
   const { config, state } = x
   return !keysOf(state.machines).items.some(
@@ -976,7 +935,6 @@ const rulesOfDirector: Rules<DirectorConfig, DirectorState> = {
   draft: (before, write) => produce<DirectorState, Open<DirectorState>>(before, write),
 }
 
-/** spec/cluster/models/pairwise/world.mu:59 */
 export const Director: Machine<DirectorConfig, DirectorState, {
   hears: Gone | PoweredOff,
   emits: Disturbed | Mend | ContactLost | Unplug | Part | KillAll | ConditionChanged | AgentFailed | AgentBegan,
@@ -993,7 +951,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
   kind: 'machine',
   name: 'Director',
   module: 'cluster/models/pairwise/world',
-  hash: '606fe1606bb343a7efb78d14cc3aedd1af61dc9316fe4c32cd155556e4162ac1',
+  hash: $hashes['cluster/models/pairwise/world.Director'],
   config: settingsOfDirector.fields,
   phases: [],
   state: rulesOfDirector.state,
@@ -1078,22 +1036,18 @@ function reactOfDirectedHost(name: string): Reaction<DirectedHostWork> {
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('ReadClock', () => x => onReadClock(x))
-    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
     .with('AgentEnded', () => (x, { body }) => onAgentEnded(x, body as AgentEnded))
     .with('FencingNeeded', () => (x, { body }) => onFencingNeeded(x, body as FencingNeeded))
     .with('Regular', () => x => onRegular(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:317 */
 function onStartOfDirectedHost(x: DirectedHostWork): void {
   x.send(AwaitsBoot$({ kind: 'AwaitsBoot' }), 3)
 }
 
-/**
- * The next monitor and the next reading of the clock come at once, since each delay would multiply the states.
- * (spec/cluster/models/pairwise/world.mu:319)
- */
+/** The next monitor and the next reading of the clock come at once, since each delay would multiply the states. */
 function onMachineState(x: DirectedHostWork, { active: copies, now: time }: MachineState): void {
   const { state } = x
   state.active = x.wrote(2, copies)
@@ -1103,13 +1057,17 @@ function onMachineState(x: DirectedHostWork, { active: copies, now: time }: Mach
     x.emit(Finished$({
       kind: 'Finished',
       job,
-      ending: Ending$({ status: statusDone, code: monitorCode(state.active, job.name), at: state.now, reason: '' }),
+      ending: AgentResult$({
+        status: statusDone,
+        code: monitorCode(state.active, job.name),
+        at: state.now,
+        reason: '',
+      }),
     }))
   } else {}
   x.emit(ReadClock$({ kind: 'ReadClock' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:327 */
 function onMayBoot(x: DirectedHostWork): void {
   const { state } = x
   if (x.asked(4, size(state.active) !== 0)) {
@@ -1128,12 +1086,11 @@ function onMayBoot(x: DirectedHostWork): void {
   x.emit(JoinRing$({ kind: 'JoinRing' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:334 */
 function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   const { config } = x
   const changed = config.features.change === 'none' ? emptySet<string>() : setOf<string>(['web'])
   if (errand === 'Refresh') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id: 1,
       order: CleanUp$({
@@ -1149,13 +1106,13 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
       }),
     }))
   } else if (errand === 'Relocate') {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id: 2,
       order: Configure$({ kind: 'Configure', cluster: clusterWith(config.features, true), changed }),
     }))
   } else {
-    x.emit(Ask$({
+    x.emit(SubmitRequest$({
       kind: 'Ask',
       id: 3,
       order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: errand === 'GrantTicket', standby: false }),
@@ -1163,25 +1120,21 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:346 */
 function onSynchronized(x: DirectedHostWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(5, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:347 */
 function onReconfigured(x: DirectedHostWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:348 */
 function onPlanned(x: DirectedHostWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(7, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:349 */
 function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): void {
   const { config, state } = x
   const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '350:39').definition === state.configured
@@ -1192,23 +1145,21 @@ function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:356 */
 function onReadClock(x: DirectedHostWork): void {
   const { state } = x
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: state.now, offset: 0 }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:358 */
-function onRun(x: DirectedHostWork, { job }: Run): void {
+function onRunAgent(x: DirectedHostWork, { job }: RunAgent): void {
   const { state } = x
   if (x.asked(8, job.name === 'web' && job.task !== taskNotify)) {
     state.lastMonitor = x.wrote(9, job.interval > 0 ? job : null)
   }
   if (x.asked(10, job.interval > 0 || job.task === taskExpect)) {
-    x.emit(Ended$({
+    x.emit(AgentExited$({
       kind: 'Ended',
       job,
-      ending: Ending$({
+      ending: AgentResult$({
         status: statusDone,
         code: job.interval > 0 ? monitorCode(state.active, job.name) : exitOk,
         at: state.now,
@@ -1220,24 +1171,24 @@ function onRun(x: DirectedHostWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:375 */
 function onAgentEnded(x: DirectedHostWork, { job, code, active: copies }: AgentEnded): void {
   const { state } = x
   state.active = x.wrote(11, copies)
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: state.now, reason: '' }) }))
+  x.emit(AgentExited$({
+    kind: 'Ended',
+    job,
+    ending: AgentResult$({ status: statusDone, code, at: state.now, reason: '' }),
+  }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:380 */
 function onFencingNeeded(x: DirectedHostWork, { requests }: FencingNeeded): void {
   reportFencing(x, size(requests) !== 0)
 }
 
-/** spec/cluster/models/pairwise/world.mu:381 */
 function onRegular(x: DirectedHostWork): void {
   reportFencing(x, false)
 }
 
-/** spec/cluster/models/pairwise/world.mu:382 */
 function reportFencing(x: DirectedHostWork, busy: boolean): void {
   const { state } = x
   if (x.asked(0, busy !== state.awaitsDevice)) {
@@ -1283,19 +1234,24 @@ const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
   draft: (before, write) => produce<DirectedHostState, Open<DirectedHostState>>(before, write),
 }
 
-/**
- * A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once.
- * (spec/cluster/models/pairwise/world.mu:303)
- */
+/** A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once. */
 export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
-  hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | Run | FencingNeeded | Regular,
-  emits: Finished | ReadClock | Inherited | ActiveSinceBoot | JoinRing | Ask | ParametersCompared | ClockRead | Ended,
+  hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | RunAgent | FencingNeeded | Regular,
+  emits: Finished
+    | ReadClock
+    | Inherited
+    | ActiveSinceBoot
+    | JoinRing
+    | SubmitRequest
+    | ParametersCompared
+    | ClockRead
+    | AgentExited,
   messages: MachineState | MayBoot | RunErrand | AgentEnded | FencingBusy | AwaitsBoot | AgentCalled,
 }> = {
   kind: 'machine',
   name: 'DirectedHost',
   module: 'cluster/models/pairwise/world',
-  hash: 'd3446bf32d4aad41bde24e7c9dc2ab461c9a3e5cae0f2b68e65dcf362a0a1e87',
+  hash: $hashes['cluster/models/pairwise/world.DirectedHost'],
   config: settingsOfDirectedHost.fields,
   phases: [],
   state: rulesOfDirectedHost.state,
@@ -1307,7 +1263,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     PlannedShape,
     CompareParametersShape,
     ReadClockShape,
-    RunShape,
+    RunAgentShape,
     FencingNeededShape,
     RegularShape,
   ],
@@ -1318,10 +1274,10 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     InheritedShape,
     ActiveSinceBootShape,
     JoinRingShape,
-    AskShape,
+    SubmitRequestShape,
     ParametersComparedShape,
     ClockReadShape,
-    EndedShape,
+    AgentExitedShape,
   ],
   sites: sitesOfDirectedHost,
   rules: rulesOfDirectedHost,
