@@ -43,6 +43,7 @@ export function watchFencing(journal: Journal): Watcher {
     const last = latest.get(target)
     const isKnown = last && last.isDone === done && step.time - last.at < sameMs
     if (isKnown || done) (isKnown ? last : ended(step, target, executor, done)).means = meansOf[means]
+    latest.delete(target)
   }
 
   return {

@@ -134,8 +134,10 @@ export const manualTickets: Setup = {
   stackOf: () => ({ name: 'ManualTickets', machines: ['ManualTicket'] }),
   configs: () => ({ ManualTicket: { sites: setOf([1, 2]), renewalFreq: 1_500, timeout: 200, retries: 3 } }),
   respond: (sim, node, step) => {
-    if (signalsOf(step).some(one => one.kind === 'Consult'))
-      sim.clock.at(sim.clock.now(), () => sim.signal(node, rec({ kind: 'Consulted', obstacle: null, available: true })))
+    if (signalsOf(step).some(one => one.kind === tags.CheckEligibility))
+      sim.clock.at(sim.clock.now(), () =>
+        sim.signal(node, rec({ kind: tags.EligibilityChecked, obstacle: null, available: true })),
+      )
   },
 }
 
