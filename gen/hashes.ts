@@ -214,7 +214,7 @@ export const $hashes = {
   'totem/models/evs-order.LateTalker': '9605d3274ff708c34137bb3a69d072239327fed125d0fc1b3892deac919ca51a',
   'totem/models/evs-recovery.Resender': 'c8722b5bd67acb200e8cff02a0e2b201c2c47519262c2284d7fc12e36a0cb15e',
   'totem/models/evs-renewal.Flooder': '0cda4a34e71a31d1aa7d6274a5a1fd9bddd64c95db37d41044d99e54c3c7a0c4',
-  'totem/models/evs.RingIds': '4d5310fc97bfd7a4662ddacd5f8cca35681a7b49e44af1afa3c360e583f6b774',
+  'totem/models/evs.RingIds': '1f424ce84406e465be705b9f3c85cecc3020cbf0f8349378fc3cb0e9df34f59c',
   'totem/models/evs.Kept': 'b5b1fec8caa59b11da0004f650d067c52f31cd1a19e92dc55e7e6b397c2fd4d6',
   'totem/models/fragments.Correspondent': '2942cd2fd4fc475d1cfec6d9ff93f2b09b9f07a52def039d7d431c03604dbe71',
   'totem/models/knet.Cables': '8be1c1b45c087c3296ff415da2525bd3083dda3341a6beaf68cc8bc0de6f2957',

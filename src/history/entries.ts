@@ -62,6 +62,12 @@ interface Bodies {
     readonly task: string
     readonly lastGood?: number | undefined
     readonly reasons: readonly string[]
+    /** The configuration asks for the resource to stop. */
+    readonly isIntended: boolean
+    /** A failed monitor has found it stopped. */
+    isStopped?: boolean
+    /** The agent's own reason for a failure. */
+    exitReason?: string | undefined
     until: number
     result: 'pending' | 'done' | 'failed'
     text: string
@@ -69,9 +75,10 @@ interface Bodies {
   /** A line of the daemon's log about a transition. `subject` is the name of the resource or node that `verb` applies to. */
   decision: {
     readonly text: string
-    readonly verb: string | undefined
-    readonly subject: string | undefined
-    readonly why: string | undefined
+    readonly verb?: string | undefined
+    readonly subject?: string | undefined
+    readonly why?: string | undefined
+    readonly setting?: { readonly name: string; readonly isOn: boolean } | undefined
   }
   /** The call of a fence device. */
   'fence-call': {

@@ -42,9 +42,6 @@ export interface Outage extends Period {
 
 type Gap = Omit<Outage, 'phases' | 'name'>
 
-/** The reasons for which a resource is meant to be stopped. */
-const intended = /target-role|no longer configured|stop-all-resources/
-
 /** The outages of each resource that is in no group, and of each group, in the order of their beginning. */
 export function outagesOf(history: History, services: readonly Service[]): Outage[] {
   const actions = groupedBy(history.all('action'), one => one.resource)
@@ -77,7 +74,7 @@ function gapsOf(history: History, service: Service, actions: readonly Entry<'act
     ({ from, until }) => {
       const { node } = ending.get(from) as Stay
       const [first] = within(actions, from, from).filter(one => one.node === node)
-      if (first?.task !== 'monitor' && first?.reasons.some(why => intended.test(why))) return []
+      if (first?.isIntended) return []
       // The ring learns only that an action has ended, and nothing of monitors that succeed.
       const isReported = first !== undefined && !history.isTraced(node, from)
       const doubt = isReported ? 0 : from - Math.max(first?.lastGood ?? from, history.from)

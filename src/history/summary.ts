@@ -159,9 +159,8 @@ export function hasFailed(history: History, { node, since, at }: Entry<'lost'>):
 
 function failuresOf({ nameOf }: History, incident: Incident): Clause[] {
   return faultsOf(incident, 'action').map(entry => {
-    const { task, resource, node, text, until } = entry
-    const reason = /^[^:]*: (.*)/.exec(text)?.[1]
-    const event = text.includes('does not run any more')
+    const { task, resource, node, isStopped, exitReason: reason, until } = entry
+    const event = isStopped
       ? `a monitor found ${resource} stopped on ${nameOf(node)}`
       : `the ${task} of ${resource} failed on ${nameOf(node)}`
     return { entry, at: until, text: reason ? `${event} (${reason.slice(0, 120)})` : event }

@@ -75,9 +75,10 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
 
   function addAction(step: Step, node: NodeId, { name, task }: Job, lastGood?: number): Entry<'action'> {
     const subject = { node: journal.keyOf(node), resource: name, task, lastGood }
-    const reasons = task === 'monitor' ? [] : decisions.reasonsFor(name)
+    const lines = task === 'monitor' ? [] : decisions.reasonsFor(name)
+    const decided = { reasons: lines.map(one => one.text), isIntended: lines.some(one => one.isIntended) }
     const progress = { until: step.time, result: 'pending', text: `${task} of ${name} has no recorded result` } as const
-    return journal.add(step, { kind: 'action', ...subject, reasons, ...progress })
+    return journal.add(step, { kind: 'action', ...subject, ...decided, ...progress })
   }
 
   function ended(step: Step, node: NodeId, job: Job, ending: AgentResult): void {
@@ -96,7 +97,8 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     const action =
       (isOwn && placement.pending) || addAction(step, node, job, isMonitor ? placement.lastGood : undefined)
     const text = resultText(job, ending) ?? `${job.task} of ${job.name} failed`
-    Object.assign(action, { until: step.time, result: isFailure ? 'failed' : 'done', text })
+    const found = { isStopped: job.task === 'monitor' && code === codes.notRunning, exitReason: ending.reason }
+    Object.assign(action, { until: step.time, result: isFailure ? 'failed' : 'done', text, ...found })
     if (isOwn) placement.pending = undefined
     if (isFailure) delete placement.lastGood
     else placement.lastGood = step.time

@@ -23,7 +23,7 @@ import { encodeKept } from '../../../src/trace/events.ts'
 import { parseRecheck, verdictFile } from '../../../src/trace/rechecks.ts'
 
 // conformance/corpus/README.md describes what had happened in each of these clusters.
-const data = unpack('releases/93b963f', 'releases/ffd3991', 'releases/dc21f0e0', 'releases/f28fc319', 'releases/0.5.0')
+const data = unpack(...['93b963f', 'ffd3991', 'dc21f0e0', 'f28fc319', '0.5.0', '0.6.0'].map(one => `releases/${one}`))
 afterAll(data.remove)
 const at = (...names: readonly string[]): string => path.join(data.folder, ...names)
 
@@ -150,12 +150,15 @@ describe('the state folders of f28fc319', () => {
   })
 })
 
-describe('the state folders of 0.5.0', () => {
+describe.each([
+  { release: '0.5.0', until: 1_798_831_109_320.1, bytes: 36_471 },
+  { release: '0.6.0', until: 1798943595579.4, bytes: 42542 },
+])('the state folders of $release', ({ release, until, bytes }) => {
   test.each([
     { id: 1, epochs: [5, 4, 3, 2, 1], rack: '9' },
     { id: 2, epochs: [4, 3, 2, 1], rack: undefined },
   ])('give node $id the CIB, its history and the active resource', async ({ id, epochs, rack }) => {
-    const folder = `0.5.0/cluster/node-${id}`
+    const folder = `${release}/cluster/node-${id}`
     const configuration = configurationIn(folder, await controllerStack(false))
     const cib = cibOf(configuration)
     expect(configuration.edits.history.items.map(one => one.epoch)).toEqual(epochs)
@@ -166,17 +169,17 @@ describe('the state folders of 0.5.0', () => {
   })
 
   test.each([1, 2, 3])('give member %i the owned and the revoked ticket', async id => {
-    expect(await ask(await startedMember('0.5.0/cluster', id), { do: 'ticket-list' })).toMatchObject([
+    expect(await ask(await startedMember(`${release}/cluster`, id), { do: 'ticket-list' })).toMatchObject([
       { ticket: 'shop', leader: '127.77.10.11' },
       { ticket: 'spare', leader: null, revoked: true },
     ])
   })
 
   test('give the verdict of the recheck, and how far it reaches', () => {
-    expect(parseRecheck(readFileSync(verdictFile(at('0.5.0/cluster/node-1'), 'node'), 'utf8'))).toMatchObject({
+    expect(parseRecheck(readFileSync(verdictFile(at(`${release}/cluster/node-1`), 'node'), 'utf8'))).toMatchObject({
       latest: 'accepted',
-      until: 1_798_831_109_320.1,
-      cursor: { bytes: 36_471 },
+      until,
+      cursor: { bytes },
     })
   })
 })

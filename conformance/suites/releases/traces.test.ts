@@ -45,6 +45,11 @@ const runs: Readonly<Record<string, readonly Run[]>> = {
     { name: 'a ticket that is granted and revoked', files: /spare$/, events: 53, byCommand: true },
     { name: 'a ticket that is written to a node', files: /shop$/, events: 112, byCommand: true },
   ],
+  '0.6.0': [
+    { name: 'a failover', files: /^node-/, events: 2395, byCommand: true },
+    { name: 'a ticket that is granted and revoked', files: /spare$/, events: 161, byCommand: true },
+    { name: 'a ticket that is written to a node', files: /shop$/, events: 226, byCommand: true },
+  ],
 }
 
 const data = unpack(...Object.keys(runs).map(release => `releases/${release}`))
@@ -94,15 +99,22 @@ describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
   })
 })
 
-test.each([
-  { what: 'the stores of the nodes', names: ['cluster/node-1', 'cluster/node-2'], events: 1987 },
-  { what: 'the stores of the ticket members', names: [1, 2, 3].map(id => `cluster/booth-${id}`), events: 110 },
-  { what: 'a report', names: ['report.tar.gz'], events: 1987 },
-])('the recordings of 0.5.0 are accepted from $what', async ({ names, events }) => {
+test.each(
+  Object.entries({ '0.5.0': [1987, 110], '0.6.0': [2388, 224] }).flatMap(([release, [ofNodes, ofMembers]]) => [
+    { release, what: 'the stores of the nodes', names: ['cluster/node-1', 'cluster/node-2'], events: ofNodes },
+    {
+      release,
+      what: 'the stores of the members',
+      names: [1, 2, 3].map(id => `cluster/booth-${id}`),
+      events: ofMembers,
+    },
+    { release, what: 'a report', names: ['report.tar.gz'], events: ofNodes },
+  ]),
+)('the recordings of $release are accepted from $what', async ({ release, names, events }) => {
   const { status, stdout } = await muster(
     'conform',
     '--json',
-    ...names.map(one => path.join(data.folder, '0.5.0', one)),
+    ...names.map(one => path.join(data.folder, release, one)),
   )
   expect([status, JSON.parse(stdout)]).toMatchObject([0, { judgement: 'accepted', events }])
 })

@@ -39,6 +39,28 @@ test('an overlap within the uncertainty of the clocks is undetermined, although 
   })
 })
 
+const firstSite = ['a1', 'a2', 'a3']
+async function sitesAfter(...faults) {
+  const grant = { at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }
+  const trial = { ...drawTrial({ spec }, 20_005_105), faults: [grant, ...faults] }
+  return withRecordedRun(trial, async ({ check }) => (await check()).at(-1))
+}
+
+test('a site that loses its power is named as not shown to have stopped', async () => {
+  expect(await sitesAfter({ at: 15_000, kind: 'power-off', on: firstSite, ms: 90_000 })).toMatchObject({
+    judgement: 'accepted',
+    notes: [expect.stringContaining('whether shop had ended on a2 before it began on b1')],
+  })
+})
+
+test('a start while the other site has a failed stop is undetermined', async () => {
+  const fault = { at: 15_000, on: firstSite, ms: 90_000 }
+  const stopFails = { ...fault, kind: 'agent-fails', subject: 'shop', action: 'stop' }
+  expect(
+    await sitesAfter(stopFails, { ...fault, kind: 'fencing-fails' }, { ...fault, kind: 'partition' }),
+  ).toMatchObject({ judgement: 'undetermined', reasons: [expect.stringContaining('shop was active at two sites')] })
+})
+
 test('a probe with old parameters that proves nothing is repeated before the start', async () => {
   const violated = async spec => {
     const trial = drawTrial({ spec }, 20_005_176)

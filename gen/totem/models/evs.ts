@@ -99,19 +99,10 @@ function onStateLost(x: RingIdsWork, node: NodeId): void {
 /** Only the representative of a ring waits until its number is on disk (see `totem/evs/reservation`). */
 function onSaveLost(x: RingIdsWork, node: NodeId): void {
   const { state } = x
+  const created = new List<number>(keysOf(state.members).items.filter(ring => ring.rep === node).map(ring => ring.seq))
   state.last = x.wrote(
     6,
-    put(
-      state.last,
-      node,
-      max(
-        concat(
-          List.of<number>(0),
-          new List<number>(keysOf(state.members).items.filter(ring => ring.rep === node).map(ring => ring.seq)),
-        ),
-        '32:19',
-      ),
-    ),
+    put(state.last, node, Math.min(get(state.last, node) ?? 0, max(concat(List.of<number>(0), created), '33:45'))),
   )
 }
 
@@ -132,7 +123,7 @@ const sitesOfRingIds: readonly Site[] = [
   /* 3 */ { kind: 'assign', file, line: 23, column: 5, text: 'last[node] := ring.seq', field: 'last' },
   /* 4 */ { kind: 'assign', file, line: 27, column: 5, text: 'last := last - { node }', field: 'last' },
   /* 5 */ { kind: 'assign', file, line: 28, column: 5, text: 'members := { ring: nodes for ring, nodes in members where ring.rep != node }', field: 'members' },
-  /* 6 */ { kind: 'assign', file, line: 32, column: 5, text: 'last[node] := max([0] + [ring.seq for ring in keys(members) where ring.rep == node])', field: 'last' },
+  /* 6 */ { kind: 'assign', file, line: 33, column: 5, text: 'last[node] := min(get(last, node) ?? 0, max([0] + created))', field: 'last' },
 ]
 
 const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
@@ -254,12 +245,12 @@ const settingsOfKept: Settings<KeptConfig> = {
 }
 
 const sitesOfKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 113, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 114, column: 5, text: 'members := members - { node }', field: 'members' },
-  /* 2 */ { kind: 'assign', file, line: 102, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 3 */ { kind: 'assign', file, line: 103, column: 5, text: 'members[node] := installed', field: 'members' },
-  /* 4 */ { kind: 'assign', file, line: 106, column: 5, text: 'all := all + { node }', field: 'all' },
-  /* 5 */ { kind: 'assert', file, line: 108, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
+  /* 0 */ { kind: 'assign', file, line: 114, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 115, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 2 */ { kind: 'assign', file, line: 103, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 3 */ { kind: 'assign', file, line: 104, column: 5, text: 'members[node] := installed', field: 'members' },
+  /* 4 */ { kind: 'assign', file, line: 107, column: 5, text: 'all := all + { node }', field: 'all' },
+  /* 5 */ { kind: 'assert', file, line: 109, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
 ]
 
 const rulesOfKept: Rules<KeptConfig, KeptState> = {

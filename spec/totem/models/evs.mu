@@ -29,7 +29,8 @@ monitor RingIds {
   }
   /// Only the representative of a ring waits until its number is on disk (see `totem/evs/reservation`).
   on SaveLost at node {
-    last[node] := max([0] + [ring.seq for ring in keys(members) where ring.rep == node])
+    let created = [ring.seq for ring in keys(members) where ring.rep == node]
+    last[node] := min(get(last, node) ?? 0, max([0] + created))
   }
   on Unrecorded at node { ignore "both properties hold of any selection of rings" }
 }

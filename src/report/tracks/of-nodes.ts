@@ -127,12 +127,10 @@ function absenceBars(history: History, { key }: Machine, absence: Period): Loose
 function settingBars(history: History, { name, recording }: Machine, setting: string): LooseBar[] {
   const changes = history
     .all('decision')
-    .filter(one => one.text.startsWith(`${setting} of ${name} is `) && history.ringOf(one.by) === recording)
+    .filter(one => one.setting?.name === `${setting} of ${name}` && history.ringOf(one.by) === recording)
   return changes.flatMap((entry, i) => {
     const period = { from: entry.at, until: changes[i + 1]?.at ?? history.until }
-    return entry.text.endsWith(' on')
-      ? { ...bar(period, 'setting', `in ${setting}`), details: detailsOf(history, entry) }
-      : []
+    return entry.setting?.isOn ? { ...bar(period, 'setting', `in ${setting}`), details: detailsOf(history, entry) } : []
   })
 }
 

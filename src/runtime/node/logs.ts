@@ -17,10 +17,10 @@ export function decisionLog(log: Log): Listener {
       // Until its first quorum, a node may have an outdated CIB.
       if (conditions || work.cib.quorate) {
         const now = conditionsOf(work, conditions)
-        for (const line of conditionLines(conditions, now)) log('decision', line)
+        for (const { text } of conditionLines(conditions, now)) log('decision', text)
         conditions = now
       }
-      const lines = decisionLines(signal)
+      const lines = decisionLines(signal).map(one => one.text)
       const counts = failCountsIn(work)
       const recurred = [...counts].flatMap(([key, subject]) => (counted.has(key) ? [] : [subject]))
       const isOfRecurrence = (line: string): boolean => {

@@ -13,6 +13,14 @@ export interface Conditions {
   readonly unhealthy: ReadonlyMap<string, ReadonlySet<string>>
 }
 
+export interface ConditionLine {
+  readonly text: string
+  /** One of the `switches`, with its new value. */
+  readonly setting?: { readonly name: string; readonly isOn: boolean }
+  /** It reports no event, and only helps to read the log. */
+  readonly isContext?: boolean
+}
+
 /** Limits the lines of one transition, since the token waits while they are written. */
 const mostLines = 50
 
@@ -53,22 +61,29 @@ function switchesOf(work: SchedulerState): string[] {
  * Log lines for the changes between two transitions. A fail count is cleared by a cleanup or by its failure-timeout. The first
  * transition lists what is on, since that may have changed while the node was away.
  */
-export function conditionLines(before: Conditions | undefined, now: Conditions): string[] {
+export function conditionLines(before: Conditions | undefined, now: Conditions): ConditionLine[] {
   const lacking = (some: Iterable<string> = [], others?: ReadonlySet<string>) =>
     [...some].filter(one => !others?.has(one))
-  const lines = [
-    ...lacking(now.switches, before?.switches).map(name => `${name} is ${before ? 'now ' : ''}on`),
-    ...lacking(before?.switches, now.switches).map(name => `${name} is now off`),
+  const switched = (name: string, isOn: boolean): ConditionLine => ({
+    text: `${name} is ${before ? 'now ' : ''}${isOn ? 'on' : 'off'}`,
+    setting: { name, isOn },
+  })
+  const lines: ConditionLine[] = [
+    ...lacking(now.switches, before?.switches).map(name => switched(name, true)),
+    ...lacking(before?.switches, now.switches).map(name => switched(name, false)),
     ...[...now.unhealthy].flatMap(([node, red]) => [
-      ...lacking(red, before?.unhealthy.get(node)).map(name => `${name} of ${node} is red`),
-      ...lacking(before?.unhealthy.get(node), red).map(name => `${name} of ${node} is no longer red`),
+      ...lacking(red, before?.unhealthy.get(node)).map(name => ({ text: `${name} of ${node} is red` })),
+      ...lacking(before?.unhealthy.get(node), red).map(name => ({ text: `${name} of ${node} is no longer red` })),
     ]),
     ...[...now.failed].flatMap(([node, failed]) =>
-      lacking(before?.failed.get(node), failed).map(name => `the fail count of ${name} on ${node} was cleared`),
+      lacking(before?.failed.get(node), failed).map(name => ({
+        text: `the fail count of ${name} on ${node} was cleared`,
+      })),
     ),
-    ...lacking(now.devices, before?.devices).map(name => `${name} is a fence device`),
+    ...lacking(now.devices, before?.devices).map(name => ({ text: `${name} is a fence device`, isContext: true })),
   ]
   if (lines.length > mostLines)
-    return [...lines.slice(0, mostLines), `${lines.length - mostLines} more such changes are not logged`]
-  return before ? lines : [...lines, `nothing ${now.switches.size > 0 ? 'else ' : ''}is in maintenance or standby`]
+    return [...lines.slice(0, mostLines), { text: `${lines.length - mostLines} more such changes are not logged` }]
+  const text = `nothing ${now.switches.size > 0 ? 'else ' : ''}is in maintenance or standby`
+  return before ? lines : [...lines, { text, isContext: true }]
 }

@@ -15,14 +15,28 @@ const maxExplained = 50
 const maxObstacles = 3
 const changing: readonly Task[] = ['Start', 'Stop', 'Promote', 'Demote', 'MigrateFrom']
 
+/** A line of the log, with what it says. A `failure` repeats a failed action, and a `summary` counts the omitted changes. */
+export interface DecisionLine {
+  readonly text: string
+  readonly kind: 'failure' | 'note' | 'fencing' | 'change' | 'obstacle' | 'summary'
+  /** `subject` is the name of the resource or node that `verb` applies to. */
+  readonly verb?: string
+  readonly subject?: string | undefined
+  readonly why?: string | undefined
+  /** The configuration asks for this stop. */
+  readonly isIntended?: boolean
+}
+
 /** Log lines for the decisions of a transition, with their reasons and the failures that caused them. */
-export function decisionLines({ transition: { work, synapses }, host, deferred }: Planned): string[] {
+export function decisionLines({ transition: { work, synapses }, host, deferred }: Planned): DecisionLine[] {
   const actions = synapses.items.flatMap(({ action }) => (deferred.has(action) ? [] : actionAt(work, action)))
-  const fencings = actions.flatMap(({ task, key, host: target, reason }) =>
-    task === 'Fence' && key.moment !== 'on'
-      ? `decided to fence ${hostName(work, target)}${reason ? `: ${causeText(reason, { work })}` : ''}`
-      : [],
-  )
+  const fencings = actions.flatMap(({ task, key, host: target, reason }): DecisionLine[] => {
+    if (task !== 'Fence' || key.moment === 'on') return []
+    const [subject, why] = [hostName(work, target), reason ? causeText(reason, { work }) : undefined]
+    return [
+      { kind: 'fencing', verb: 'fence', subject, why, text: `decided to fence ${subject}${why ? `: ${why}` : ''}` },
+    ]
+  })
   const changed = [
     ...new Set(actions.flatMap(({ task, resource }) => (resource !== null && changing.includes(task) ? resource : []))),
   ].filter(id => resourceAt(work, id).sort === 'Primitive')
@@ -37,16 +51,20 @@ export function decisionLines({ transition: { work, synapses }, host, deferred }
     .slice(0, maxExplained)
   return [
     ...[...new Set([...explained, ...untouched])].flatMap(id => failureLines(work, id, host)),
-    ...untouched.flatMap(id => inactionLine(work, id) ?? []),
+    ...untouched.flatMap(id => lineOf('note', inactionLine(work, id))),
     ...fencings,
     ...explained.flatMap(id => changeLine(work, id) ?? []),
-    ...explained.flatMap(id => obstacleLine(work, id) ?? []),
-    ...(more > 0 ? [`the transition changes ${more} more resources`] : []),
+    ...explained.flatMap(id => lineOf('obstacle', obstacleLine(work, id), resourceAt(work, id).name)),
+    ...(more > 0 ? lineOf('summary', `the transition changes ${more} more resources`) : []),
   ]
 }
 
+function lineOf(kind: DecisionLine['kind'], text: string | undefined, subject?: string): DecisionLine[] {
+  return text === undefined ? [] : [{ kind, text, subject }]
+}
+
 /** A failure on this node is omitted, because it was logged when the operation ended. */
-function failureLines(work: SchedulerState, id: number, here: number): string[] {
+function failureLines(work: SchedulerState, id: number, here: number): DecisionLine[] {
   const { name, failed, ignoresFailures, active, threshold } = resourceAt(work, id)
   if (!failed && !ignoresFailures) return []
   return active.items.flatMap(host => {
@@ -60,9 +78,9 @@ function failureLines(work: SchedulerState, id: number, here: number): string[] 
     const text = resultText({ name, task, interval, expected } as Job, { status, code, ...(reason && { reason }) })
     const limit = threshold < infinity ? ` of ${threshold}` : ''
     return [
-      ...(host === here || text === undefined ? [] : [`on ${node}, ${text}`]),
+      ...(host === here || text === undefined ? [] : lineOf('failure', `on ${node}, ${text}`)),
       ...(threshold > 0 && count >= threshold && task !== 'stop' && !ignoresFailures
-        ? [`${name} has reached its migration threshold${limit} on ${node}`]
+        ? lineOf('note', `${name} has reached its migration threshold${limit} on ${node}`)
         : []),
     ]
   })
@@ -77,18 +95,24 @@ function inactionLine(work: SchedulerState, id: number): string | undefined {
   return `${name} is blocked on ${active.items.map(host => hostName(work, host)).join(' and ')}${why}`
 }
 
-function changeLine(work: SchedulerState, id: number): string | undefined {
+function changeLine(work: SchedulerState, id: number): DecisionLine | undefined {
   const what = changeOf(work, id)
   if (what === undefined) return undefined
   const resource = resourceAt(work, id)
+  const verb = what.toLowerCase()
+  const isIntended =
+    resource.place === null && (resource.removed || resource.target === stopped || work.options.stopAll)
+  const decided = (where: string, why: string | undefined): DecisionLine => {
+    const text = `decided to ${verb} ${longName(resource)} ${where}${why ? `: ${why}` : ''}`
+    return { kind: 'change', verb, subject: resource.name, why, isIntended, text }
+  }
   const source = what === 'Stop' ? resource.dangling.at(0) : undefined
   if (source !== undefined && resource.place !== null)
-    return `decided to stop ${longName(resource)} on ${hostName(work, source)}: it has migrated from there`
+    return decided(`on ${hostName(work, source)}`, 'it has migrated from there')
   const from = resource.active.at(0)
   const [old, next] = [hostName(work, from), hostName(work, resource.place)]
   const where = what !== 'Stop' && old && next && old !== next ? `from ${old} to ${next}` : `on ${old ?? next}`
-  const why = from === undefined ? undefined : reasonFor(work, id, from)
-  return `decided to ${what.toLowerCase()} ${longName(resource)} ${where}${why ? `: ${why}` : ''}`
+  return decided(where, from === undefined ? undefined : reasonFor(work, id, from))
 }
 
 /** Says why a resource is stopped rather than moved, unless the reason for its stop holds on the other nodes too. */

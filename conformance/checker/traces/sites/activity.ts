@@ -18,6 +18,10 @@ export interface Span extends Dependent {
   readonly called: Instant
   readonly from: Instant
   until: Instant
+  /** Until then its node had reason to think it active, as after a failed stop or in maintenance. An open span shares this with its node. */
+  believed: { until: Instant }
+  /** When a result or a fencing showed that it had ended. */
+  ended?: Instant
   /** The event that shows its beginning. */
   readonly place: Rejection
 }
@@ -26,19 +30,23 @@ interface NodeActivity {
   readonly stretch: Stretch
   /** By instance and role. */
   readonly open: Map<string, Span>
+  /** The spans that nothing has shown to have ended, of this process and of earlier ones. */
+  readonly unended: Map<string, Span>
+  readonly latest: { until: Instant }
   /** When each call in flight began, and for how long the process had been paused by then. */
   readonly calls: Map<string, { readonly job: Job; readonly time: number; readonly paused: number }>
   paused: number
 }
 
 const workingCodes = [0, 8, 190, 191]
+const notRunning = 7
 const promotedCodes = [8, 191]
 const showing = ['start', 'promote', 'demote', 'monitor', 'migrate_from', 'reload-agent']
 const maxSpans = 1000
 
 /**
- * Collects when the resources of tickets were active in one cluster. Unlike the monitor `RecordedActivity`, it assumes nothing beyond the
- * last result that shows a resource, since a site may lose its power without a trace.
+ * Collects when the resources of tickets were active in one cluster. Unlike the monitor `RecordedActivity`, it takes nothing for certain
+ * beyond the last result that shows a resource, since a site may lose its power without a trace.
  */
 export class Activity {
   readonly spans: Span[] = []
@@ -59,12 +67,16 @@ export class Activity {
     const cluster = (stretch.life?.state()[at] as ControllerState | undefined)?.replica?.cluster
     if (cluster?.cib) this.#cluster = cluster
     if (!this.#cluster || dependentsIn(this.#cluster.cib).size === 0) return void this.#nodes.delete(node)
-    if (this.#nodes.get(node)?.stretch !== stretch)
-      this.#nodes.set(node, { stretch, open: new Map(), calls: new Map(), paused: 0 })
+    const now = instantOf(stretch, time)
+    if (this.#nodes.get(node)?.stretch !== stretch) {
+      const unended = this.#nodes.get(node)?.unended ?? new Map()
+      this.#nodes.set(node, { stretch, open: new Map(), unended, latest: { until: now }, calls: new Map(), paused: 0 })
+    }
     const own = this.#nodes.get(node) as NodeActivity
+    own.latest.until = now
     for (const one of seen) if (one.kind === 'pause') own.paused += one.ms
     // The resources of an isolated node do not count. A node without quorum may have been isolated.
-    if (!this.#cluster.cib.quorate && own.open.size > 0 && mayIsolate(this.#cluster.cib)) this.#fence(node)
+    if (!this.#cluster.cib.quorate && own.unended.size > 0 && mayIsolate(this.#cluster.cib)) this.#fence(node, now)
     this.#prolong(own, time)
     for (const signal of signals) this.#hear(signal, own, next)
   }
@@ -76,11 +88,13 @@ export class Activity {
     }
     if (signal.kind === 'Finished') this.#finished(signal as Finished, own, next)
     const word = signal.kind === 'Announced' ? (signal as Announced).word : undefined
-    if (word?.kind === 'Fenced' && word.done) this.#fence(word.node)
+    if (word?.kind === 'Fenced' && word.done) this.#fence(word.node, own.latest.until)
   }
 
-  #fence(node: NodeId): void {
-    this.#nodes.get(node)?.open.clear()
+  #fence(node: NodeId, now: Instant): void {
+    const own = this.#nodes.get(node)
+    for (const role of own?.unended.keys() ?? []) end(own as NodeActivity, role, now)
+    own?.open.clear()
     this.#fenced.add(node)
   }
 
@@ -110,6 +124,13 @@ export class Activity {
       const dependent = dependentsIn(cib)
         .get(job.name)
         ?.find(one => one.promoted === promoted)
+      const earlier = own.unended.get(role)
+      const isLowered = status === 0 && code === 0 && lowered[job.task]?.includes(promoted)
+      const isAbsent = job.task === 'monitor' && status === 0 && (code === notRunning || (promoted && code === 0))
+      if (isLowered || isAbsent || !dependent) end(own, role, own.latest.until, isLowered ? span?.until : undefined)
+      // It is found again after a restart of the daemon, or after a failure, so it has probably been active meanwhile.
+      else if (earlier && !span && works && job.task === 'monitor' && (!promoted || isPromoted))
+        earlier.believed = own.latest
       if (!works || !dependent || (promoted && !isPromoted)) open.delete(role)
       else if (span && began !== undefined && instantOf(stretch, began).time > span.until.time)
         span.until = instantOf(stretch, began)
@@ -117,12 +138,20 @@ export class Activity {
         const [from, host] = [instantOf(stretch, time), cib.nodes.at(hosts.get(node) ?? Infinity)?.name ?? `${node}`]
         const place = { ...rejectionOf(next, stretch.header.incarnation, { why: '', path: [] }), time: from.wall }
         const called = began === undefined || job.interval > 0 ? from : instantOf(stretch, began)
-        const made = { ...dependent, host, called, from, until: from, place }
+        const made = { ...dependent, host, called, from, until: from, believed: own.latest, place }
+        if (earlier) end(own, role, from)
+        own.unended.set(role, made)
         open.set(role, made)
         if (this.spans.push(made) > maxSpans) this.isCut = this.spans.shift() !== undefined
       }
     }
   }
+}
+
+function end({ unended }: NodeActivity, role: string, now: Instant, until?: Instant): void {
+  const span = unended.get(role)
+  if (span) Object.assign(span, { ended: now, believed: { until: until ?? span.believed.until } })
+  unended.delete(role)
 }
 
 /** The roles that a task ends, each given by whether it is the promoted one. */

@@ -12,11 +12,11 @@ interface Followed {
   readonly clocks: Clocks
 }
 
-const unseen = 'whether a resource stayed active after the last call of its agent, as on a node whose daemon had died'
 const unmeasured =
   'whether the system clocks of the sites agree: no recorded message relates them, so they were trusted'
 /** The clocks' readings are rounded to this many milliseconds. */
 const roundingMs = 2
+const maxNamed = 10
 
 /** Checks the rings, satellites and ticket members of a report as one run: no resource of a ticket is active at two sites. */
 export class Sites {
@@ -39,8 +39,9 @@ export class Sites {
   /** What is not checked of one recording, because no other has the same resources. */
   notes(recording: string): string[] {
     const alone = this.#dependentsOf(recording).filter(one => !this.#isShared(one, recording))
-    const tickets = [...new Set(alone.flatMap(one => one.tickets))].join(', ')
-    return tickets ? [`${sitesProperty}: there is no trace of another site with the resources of ${tickets}`] : []
+    const listed = (names: readonly string[]): string => [...new Set(names)].slice(0, maxNamed).join(', ')
+    const [resources, tickets] = [listed(alone.map(one => one.resource)), listed(alone.flatMap(one => one.tickets))]
+    return tickets ? [`${sitesProperty}: there is no trace of another site with ${resources}, for ${tickets}`] : []
   }
 
   /** Returns `undefined` unless two rings have a resource of the same ticket. `verdicts` are those of all recordings. */
@@ -50,11 +51,11 @@ export class Sites {
     const all = [...this.#recordings.values()]
     const clocks = new Clocks()
     for (const one of all) clocks.add(one.clocks)
-    const sites = all.map(one => one.activity.spans.filter(span => span.until.wall >= since))
+    const sites = all.map(one => one.activity.spans.filter(span => (span.ended?.wall ?? Infinity) >= since))
     const isCut = all.some(one => one.activity.isCut)
-    const { certain, possible, isUnmeasured } = overlapsIn(sites, clocks)
+    const { certain, possible, isUnmeasured, unproven } = overlapsIn(sites, clocks)
     const coverage = coverageOf(verdicts, [
-      unseen,
+      ...[...unproven].slice(0, maxNamed),
       ...(isUnmeasured ? [unmeasured] : []),
       ...(isCut ? [`${sitesProperty} for the oldest starts: use --until`] : []),
     ])
@@ -65,7 +66,7 @@ export class Sites {
     }
     if (!possible) return { judgement: 'accepted', ...coverage }
     const [earlier, later] = possible
-    const reason = `${overlapText(earlier, later)} at ${timeText(later.called.wall)} unless it ended on ${earlier.host} before the agent on ${later.host} took effect, which the messages of the recorded ticket members do not show`
+    const reason = `${overlapText(earlier, later)} at ${timeText(later.called.wall)} unless it ended on ${earlier.host} before the agent on ${later.host} took effect, which the agents' results and the messages of the recorded ticket members do not show`
     return { judgement: 'undetermined', reasons: [reason], diagnostics: [], ...coverage }
   }
 
@@ -92,13 +93,15 @@ interface Overlaps {
   possible?: readonly [Span, Span]
   /** Only the system clocks keep some spans apart. */
   isUnmeasured?: boolean
+  /** Describes each start before which nothing shows the end at the other site. */
+  readonly unproven: Set<string>
 }
 
 function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overlaps {
-  const found: Overlaps = {}
+  const found: Overlaps = { unproven: new Set() }
   const beginnings = new Map(sites.flat().map(span => [span, clocks.after(span.from)]))
   const lead = (a: Span, b: Span): number => (beginnings.get(a)?.(b.until) ?? -Infinity) - roundingMs
-  const ends = new Map(sites.flat().map(span => [span, clocks.after(span.until)]))
+  const ends = new Map(sites.flat().map(span => [span, clocks.after(span.believed.until)]))
   const gap = (a: Span, b: Span): number => ends.get(a)?.(b.called) ?? -Infinity
   for (const [i, spans] of sites.entries())
     for (const b of sites.slice(i + 1).flat())
@@ -106,11 +109,18 @@ function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overla
         if (!isSameRole(a, b)) continue
         const [earlier, later] = a.from.wall <= b.from.wall ? [a, b] : [b, a]
         const ms = lead(later, earlier)
+        if (
+          earlier.believed.until.time !== earlier.ended?.time &&
+          (earlier.ended?.wall ?? Infinity) > later.called.wall
+        )
+          found.unproven.add(
+            `whether ${earlier.resource} had ended on ${earlier.host} before it began on ${later.host}: no trace shows a stop or a fencing`,
+          )
         if (ms > 0 && lead(earlier, later) > 0) {
           if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
         } else if (gap(a, b) < 0 && gap(b, a) < 0) {
           const isMeasured = gap(earlier, later) > -Infinity
-          if (isMeasured || later.called.wall < earlier.until.wall) found.possible ??= [earlier, later]
+          if (isMeasured || later.called.wall < earlier.believed.until.wall) found.possible ??= [earlier, later]
           else found.isUnmeasured = true
         }
       }
