@@ -19,6 +19,7 @@ export const observedSignals: Readonly<Record<string, Fault['rule']>> = {
   ViewDeliver: 'delivered',
 }
 
+const specNames = new Map<string, string>(Object.entries(tags).map(([name, tag]) => [tag, name]))
 const reports = 'the log, the status, the metrics and alert agents'
 
 /** By effect, the signals that ask for it. Whatever the runtime answers is replayed as it was recorded. */
@@ -90,7 +91,8 @@ export function uncheckedSignals({ machines }: Stack): [effect: string, signals:
 /** The lines of a report for these effects. The many signals that are only reported are counted, and the JSON has their names. */
 export function effectLines(unchecked: Iterable<readonly [string, readonly string[]]>): string[] {
   return [...unchecked].map(
-    ([effect, signals]) => `${effect} (${effect === reports ? `${signals.length} signals` : signals.join(', ')})`,
+    ([effect, signals]) =>
+      `${effect} (${effect === reports ? `${signals.length} signals` : signals.map(name => specNames.get(name) ?? name).join(', ')})`,
   )
 }
 

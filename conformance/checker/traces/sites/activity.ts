@@ -124,14 +124,10 @@ export class Activity {
       const dependent = dependentsIn(cib)
         .get(job.name)
         ?.find(one => one.promoted === promoted)
-      const earlier = own.unended.get(role)
-      const isLowered = status === 0 && code === 0 && lowered[job.task]?.includes(promoted)
-      const isAbsent = job.task === 'monitor' && status === 0 && (code === notRunning || (promoted && code === 0))
-      if (isLowered || isAbsent || !dependent) end(own, role, own.latest.until, isLowered ? span?.until : undefined)
-      // It is found again after a restart of the daemon, or after a failure, so it has probably been active meanwhile.
-      else if (earlier && !span && works && job.task === 'monitor' && (!promoted || isPromoted))
-        earlier.believed = own.latest
-      if (!works || !dependent || (promoted && !isPromoted)) open.delete(role)
+      const isShown = works && (!promoted || isPromoted)
+      if (dependent) revise(own, job, promoted, status === 0 ? code : undefined, isShown)
+      else end(own, role, own.latest.until)
+      if (!isShown || !dependent) open.delete(role)
       else if (span && began !== undefined && instantOf(stretch, began).time > span.until.time)
         span.until = instantOf(stretch, began)
       else if (!span) {
@@ -139,13 +135,24 @@ export class Activity {
         const place = { ...rejectionOf(next, stretch.header.incarnation, { why: '', path: [] }), time: from.wall }
         const called = began === undefined || job.interval > 0 ? from : instantOf(stretch, began)
         const made = { ...dependent, host, called, from, until: from, believed: own.latest, place }
-        if (earlier) end(own, role, from)
+        end(own, role, from)
         own.unended.set(role, made)
         open.set(role, made)
         if (this.spans.push(made) > maxSpans) this.isCut = this.spans.shift() !== undefined
       }
     }
   }
+}
+
+/** Applies a result to what the node believes of a role. `code` is absent unless the agent ran to its end. */
+function revise(own: NodeActivity, job: Job, promoted: boolean, code: number | undefined, isShown: boolean): void {
+  const role = roleOf(job, promoted)
+  const [earlier, now] = [own.unended.get(role), own.latest.until]
+  if (code === 0 && lowered[job.task]?.includes(promoted)) end(own, role, now, own.open.get(role)?.until)
+  else if (job.task !== 'monitor') return
+  else if (code === notRunning || (promoted && code === 0)) end(own, role, now)
+  // If it is found again after a restart of the daemon, it has probably been active meanwhile.
+  else if (earlier && isShown) earlier.believed = own.latest
 }
 
 function end({ unended }: NodeActivity, role: string, now: Instant, until?: Instant): void {

@@ -109,13 +109,7 @@ function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overla
         if (!isSameRole(a, b)) continue
         const [earlier, later] = a.from.wall <= b.from.wall ? [a, b] : [b, a]
         const ms = lead(later, earlier)
-        if (
-          earlier.believed.until.time !== earlier.ended?.time &&
-          (earlier.ended?.wall ?? Infinity) > later.called.wall
-        )
-          found.unproven.add(
-            `whether ${earlier.resource} had ended on ${earlier.host} before it began on ${later.host}: no trace shows a stop or a fencing`,
-          )
+        for (const text of unprovenEnd(earlier, later)) found.unproven.add(text)
         if (ms > 0 && lead(earlier, later) > 0) {
           if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
         } else if (gap(a, b) < 0 && gap(b, a) < 0) {
@@ -125,6 +119,14 @@ function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overla
         }
       }
   return found
+}
+
+/** Nothing is named if the node followed the resource up to its end, or if the end was shown before the other start. */
+function unprovenEnd({ resource, host, believed, ended }: Span, later: Span): string[] {
+  if (ended && (believed.until.time === ended.time || ended.wall <= later.called.wall)) return []
+  return [
+    `whether ${resource} had ended on ${host} before it began on ${later.host}: no trace shows a stop or a fencing`,
+  ]
 }
 
 function overlapText(earlier: Span, later: Span): string {
