@@ -103,22 +103,25 @@ function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overla
   const lead = (a: Span, b: Span): number => (beginnings.get(a)?.(b.until) ?? -Infinity) - roundingMs
   const ends = new Map(sites.flat().map(span => [span, clocks.after(span.believed.until)]))
   const gap = (a: Span, b: Span): number => ends.get(a)?.(b.called) ?? -Infinity
+  for (const [earlier, later] of rivalsIn(sites)) {
+    const ms = lead(later, earlier)
+    for (const text of unprovenEnd(earlier, later)) found.unproven.add(text)
+    if (ms > 0 && lead(earlier, later) > 0) {
+      if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
+    } else if (gap(earlier, later) < 0 && gap(later, earlier) < 0) {
+      const isMeasured = gap(earlier, later) > -Infinity
+      if (isMeasured || later.called.wall < earlier.believed.until.wall) found.possible ??= [earlier, later]
+      else found.isUnmeasured = true
+    }
+  }
+  return found
+}
+
+/** The pairs of spans of one role at different sites, in the order of their beginnings. */
+function* rivalsIn(sites: readonly (readonly Span[])[]): Generator<readonly [Span, Span]> {
   for (const [i, spans] of sites.entries())
     for (const b of sites.slice(i + 1).flat())
-      for (const a of spans) {
-        if (!isSameRole(a, b)) continue
-        const [earlier, later] = a.from.wall <= b.from.wall ? [a, b] : [b, a]
-        const ms = lead(later, earlier)
-        for (const text of unprovenEnd(earlier, later)) found.unproven.add(text)
-        if (ms > 0 && lead(earlier, later) > 0) {
-          if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
-        } else if (gap(a, b) < 0 && gap(b, a) < 0) {
-          const isMeasured = gap(earlier, later) > -Infinity
-          if (isMeasured || later.called.wall < earlier.believed.until.wall) found.possible ??= [earlier, later]
-          else found.isUnmeasured = true
-        }
-      }
-  return found
+      for (const a of spans) if (isSameRole(a, b)) yield a.from.wall <= b.from.wall ? [a, b] : [b, a]
 }
 
 /** Nothing is named if the node followed the resource up to its end, or if the end was shown before the other start. */
