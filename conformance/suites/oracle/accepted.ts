@@ -47,80 +47,6 @@ export const accepted: readonly Accepted[] = [
       differingActions(difference).every(one => isRestartedDependent(difference, one) || isUndone(difference, one)),
   },
   {
-    name: 'Pacemaker places a resource again in the middle of its recovery',
-    covers: difference =>
-      /^(?:crash|failing monitor): extra start$/.test(difference.kind) &&
-      countsAlike(difference) &&
-      explains(
-        difference,
-        ({ resource, host, ours, theirs }) =>
-          decided(difference, `${theirs === 'stop' ? 'Recover' : 'Start'} ${resource} \\( ${host} \\)`) &&
-          ((ours === 'stop start' && theirs === 'stop') || (ours === '' && theirs === 'start')),
-      ),
-  },
-  {
-    name: 'Pacemaker moves a restarting instance to a node whose failure it clears',
-    covers: difference =>
-      difference.kind === 'parameter: extra start' &&
-      countsAlike(difference) &&
-      explains(
-        difference,
-        ({ resource, host, ours, theirs }) =>
-          (ours === 'stop start' && theirs === 'stop') ||
-          (ours === '' &&
-            theirs === 'start' &&
-            decided(difference, `Clearing failure of ${resource}:\\d+ on ${host} `)),
-      ) &&
-      decided(difference, 'Clearing failure .* because resource parameters have changed'),
-  },
-  {
-    name: 'Pacemaker stops a resource while an attribute is missing for a restart',
-    covers: difference => {
-      const { kind, scenario, ours } = difference
-      const restartsWriter = [...ours.actions].some(
-        ([key, all]) =>
-          all === 'stop start' && scenario.constraints.some(xml => xml.includes(`-needs-up-${resourceOf(key)}"`)),
-      )
-      const isMoved = ({ resource, ours }: Actions): boolean =>
-        ours === '' && decided(difference, `(Stop|Move) ${resource}\\b`)
-      return (
-        /: missing (?:stop|demote)$/.test(kind) &&
-        restartsWriter &&
-        countsAlike(difference) &&
-        explains(difference, isMoved)
-      )
-    },
-  },
-  {
-    name: 'Pacemaker refuses to move or ban an unmanaged group',
-    covers: ({ kind, scenario, ours, theirs }) => {
-      const step = scenario.steps.at(-1)
-      return (
-        /^(?:move|ban): exit code 0 instead of (?:64|109)$/.test(kind) &&
-        step?.do === 'command' &&
-        /^g\d$/.test(step.words[2] ?? '') &&
-        ours.actions.size + theirs.actions.size === 0 &&
-        /Multiple items|active in [2-9] locations/.test(theirs.exit?.output ?? '')
-      )
-    },
-  },
-  {
-    name: 'Pacemaker counts one injected failure twice',
-    covers: ({ kind, lines, ours, theirs }) =>
-      kind.startsWith('--fail:') &&
-      lines.filter(line => /^(?:fail count|exit code) of/.test(line)).length === 1 &&
-      [...ours.failCounts].some(
-        ([key, count]) => key.includes('#asyncmon') && theirs.failCounts.get(key) === `${Number(count) + 1}`,
-      ),
-  },
-  {
-    name: 'Pacemaker clears an injected failure at once',
-    covers: difference =>
-      difference.kind === '--fail: fail count' &&
-      onlyCounts(difference, (_, __, theirs) => theirs === 0) &&
-      decided(difference, 'Clearing failure .* because action definition changed'),
-  },
-  {
     name: 'Pacemaker does not count the first result of an ignored monitor',
     covers: difference =>
       onlyCounts(difference, (key, ours, theirs) => {
@@ -191,36 +117,6 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
-    name: 'Pacemaker promotes another instance for a moment',
-    covers: difference =>
-      difference.converged &&
-      explains(
-        difference,
-        ({ resource, ours, theirs }) =>
-          ours === '' && theirs === 'promote demote' && decided(difference, `Recover ${resource}:\\d+ \\( Promoted `),
-      ),
-  },
-  {
-    name: 'Pacemaker demotes an instance whose start has failed',
-    covers: difference =>
-      differingActions(difference).length > 0 &&
-      differingActions(difference).every(({ ours, theirs }) => theirs.replace(/(start=\d) demote=7/, '$1') === ours) &&
-      difference.lines.every(line => /^actions of|^fail count of \w+#demote_0/.test(line)),
-  },
-  {
-    name: 'Pacemaker takes a demoted instance for promoted after its stop has failed',
-    covers: difference =>
-      difference.kind.startsWith('failing stop:') &&
-      countsAlike(difference) &&
-      [...difference.theirs.actions].some(
-        ([key, all]) =>
-          all === 'demote stop=1' &&
-          difference.ours.actions.get(key) === all &&
-          difference.theirs.report?.roles.get(key) === 'Promoted failed' &&
-          difference.ours.report?.roles.get(key) === 'Unpromoted failed',
-      ),
-  },
-  {
     name: 'Pacemaker 3 refuses to delete a value that is not set',
     covers: ({ kind, scenario, ours, theirs }) => {
       const step = scenario.steps.at(-1)
@@ -277,12 +173,6 @@ function differingActions({ ours, theirs }: Difference): readonly Actions[] {
 /** Whether one of Pacemaker's decisions begins with this regular expression. */
 function decided({ theirs }: Difference, pattern: string): boolean {
   return theirs.decisions.some(text => new RegExp(`^${pattern}`).test(text))
-}
-
-/** Whether some instance shows the cause, and all other differing actions follow from it by an ordering. */
-function explains(difference: Difference, isCause: (actions: Actions) => boolean): boolean {
-  const all = differingActions(difference)
-  return all.some(isCause) && all.every(one => isCause(one) || isRestartedDependent(difference, one))
 }
 
 /** A resource loses its stickiness while it is stopped, so Pacemaker may start it on another node. */
