@@ -59,7 +59,10 @@ async function watch(c: Cluster, page: Page, satellites: string): Promise<void> 
   await c
     .host(2)
     .daemon('satellite', 'muster', 'satellite', '--config', satellites, '--id', '101', '--state', '/run/101')
-  await shows('Satellites', /101\top1/)
+  // The parents take turns in trying an absent satellite, so any of them may find it.
+  const parent = (): string | undefined => /node (\d+) is the parent now/.exec(c.host(2).log('satellite.log'))?.[1]
+  await c.until('the satellite has a parent', () => parent() !== undefined)
+  await shows('Satellites', new RegExp(`101\top${parent()}`))
   const grant = { do: 'resources-ticket', ticket: 'shop', granted: true }
   await ask(c.first.file('/var/lib/muster/control'), grant, 60_000)
   await shows('Tickets', /shop\tgranted/)
