@@ -121,12 +121,11 @@ export function inheritedProbe(job: Job): Job {
 }
 
 /**
- * Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
- * demote and stop the resource.
+ * Whether a job runs with the agent and parameters of the recorded call. Only those reach the active instance: the CIB may have others
+ * by now, or none if the resource is deleted.
  */
-export function usesRecordedCall(job: Job, class2: string, provider: string, type2: string): boolean {
-  return job.task === taskStop ||
-    (job.task === taskDemote || job.task === taskNotify) && !hasAgent(job, class2, provider, type2)
+export function addressesActiveInstance(job: Job): boolean {
+  return among<string>(job.task, taskStop, taskDemote, taskNotify)
 }
 
 /** Whether a job has the agent of a recorded call. Only then can their parameters be compared. */

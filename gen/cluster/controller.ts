@@ -87,7 +87,7 @@ import {
   longestTicketWait,
 } from '../cluster/controller/overdue-plans.ts'
 import { type DigestedStep, digestOfPlan, renewalDelay } from '../cluster/controller/plan-digests.ts'
-import { deletionsBetween, stillDeleted, unfinished, withDeletions } from '../cluster/deletions.ts'
+import { deletionsBetween, stillDeleted, unfinished, withDeletions, withLaterSuccessors } from '../cluster/deletions.ts'
 import { hasFailureAt, withFailuresRedated } from '../cluster/failure-dates.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
@@ -124,7 +124,7 @@ import {
   instancesLoweredBy,
   objectionTo,
 } from '../cluster/gate/confirmation.ts'
-import { isFailureWaived, isFencingEnabled, recoverableRole } from '../cluster/gate/limits.ts'
+import { isFailureWaived, isFencingEnabled, quorumPolicyOf, recoverableRole } from '../cluster/gate/limits.ts'
 import {
   type GateMemory,
   GateMemoryShape,
@@ -339,6 +339,7 @@ import { isHeldByDeleted } from '../cluster/planner/former-order.ts'
 import { pauseOn } from '../cluster/planner/promotions.ts'
 import {
   type Replan,
+  maxRetriesAfterRefusal,
   monitorCancelled,
   replansAtDroppedHistory,
   replansAtRefusal,
@@ -406,6 +407,7 @@ import {
   rivalsProtocol,
   rolesProtocol,
   seniorClockProtocol,
+  successorsProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
 import { type NodesDown, NodesDownShape } from '../groups/view-filter-messages.ts'
@@ -533,9 +535,8 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const SequenceNumber$ = maker<SequenceNumber>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
-const HasQuorum$ = maker<ControllerMessage>('kind', 'now')
-const Announce$ = maker<Announce>('kind', 'word')
 const StartupTimeout$ = maker<ControllerMessage>('kind')
+const Announce$ = maker<Announce>('kind', 'word')
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const TargetRuns$ = maker<TargetRuns>('kind', 'node')
 const NodelistShared$ = maker<NodelistShared>('kind', 'snapshot', 'from')
@@ -572,6 +573,7 @@ const Execute$ = maker<Execute>('kind', 'job', 'action')
 const NodesDown$ = maker<NodesDown>('kind', 'nodes')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
+const HasQuorum$ = maker<ControllerMessage>('kind', 'now')
 const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
 const PseudoAction$ = maker<StepCommand>('kind')
 const Dismiss$ = maker<Directive>('kind')
@@ -788,6 +790,8 @@ export interface ControllerState {
   readonly companions: SortedSet<NodeId>
   /** The sequence number of that ring, until the record is saved. */
   readonly unsavedSighting: number | null
+  /** Quorum has come after this node's report, and is announced when the save has ended. */
+  readonly quorumAwaitsSave: boolean
   readonly reportAwaitsSave: boolean
   /** The cluster's time: the last reading that was delivered. */
   readonly time: LocalTime | null
@@ -811,6 +815,8 @@ export interface ControllerState {
   readonly memory: GateMemory
   /** The steps of the current transition that the gate has refused. */
   readonly refusals: List<RefusedAction>
+  /** How many transitions with a refusal have directly preceded this one. */
+  readonly retriesAfterRefusal: number
   /** Fence devices end with their daemon, and have no records. */
   readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>
   /** The `RolesKnown` messages on a new ring, until `buildStatus`. */
@@ -915,6 +921,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     unheard: emptySet<NodeId>(),
     companions: emptySet<NodeId>(),
     unsavedSighting: null,
+    quorumAwaitsSave: false,
     reportAwaitsSave: false,
     time: null,
     locks: emptyMap<string, ShutdownLock>(),
@@ -927,6 +934,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     neverQuorate: emptySet<NodeId>(),
     memory: emptyMemory,
     refusals: List.of<RefusedAction>(),
+    retriesAfterRefusal: 0,
     roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
     roleReports: emptyMap<NodeId, RoleReport>(),
     mayHaveForgotten: false,
@@ -988,6 +996,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     unheard: state.unheard,
     companions: state.companions,
     unsavedSighting: state.unsavedSighting,
+    quorumAwaitsSave: state.quorumAwaitsSave,
     reportAwaitsSave: state.reportAwaitsSave,
     time: state.time,
     locks: state.locks,
@@ -1000,6 +1009,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     neverQuorate: state.neverQuorate,
     memory: state.memory,
     refusals: state.refusals,
+    retriesAfterRefusal: state.retriesAfterRefusal,
     roles: state.roles,
     roleReports: state.roleReports,
     mayHaveForgotten: state.mayHaveForgotten,
@@ -1129,6 +1139,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.refusals = first.refusals
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.retriesAfterRefusal, first.retriesAfterRefusal)) {
+    state.retriesAfterRefusal = first.retriesAfterRefusal
+    settled = true
+  }
   if (phase !== 'Acting' && !same(state.expectedDigests, first.expectedDigests)) {
     state.expectedDigests = first.expectedDigests
     settled = true
@@ -1251,13 +1265,13 @@ function onStart(x: ControllerWork): void {
 
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(310, probes)
-  state.survived = x.wrote(311, sameBoot)
+  state.inherited = x.wrote(320, probes)
+  state.survived = x.wrote(321, sameBoot)
 }
 
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(312, alter(state.replica, { cluster }))
+  state.replica = x.wrote(322, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1267,16 +1281,16 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
   suspend(x)
-  state.companions = x.wrote(313, intersect(state.companions, along))
-  state.members = x.wrote(314, emptySet<NodeId>())
+  state.companions = x.wrote(323, intersect(state.companions, along))
+  state.members = x.wrote(324, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(315, installed)
-  state.members = x.wrote(316, all)
+  state.ring = x.wrote(325, installed)
+  state.members = x.wrote(326, all)
 }
 
 /**
@@ -1287,7 +1301,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    317,
+    327,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1295,7 +1309,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(318, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(328, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1303,16 +1317,16 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(319, !established)) {
-    state.seen = x.wrote(320, emptyMap<NodeId, number>())
+  if (x.asked(329, !established)) {
+    state.seen = x.wrote(330, emptyMap<NodeId, number>())
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(321, true)
-  state.mayHaveForgotten = x.wrote(322, true)
+  state.resetUnproven = x.wrote(331, true)
+  state.mayHaveForgotten = x.wrote(332, true)
 }
 
 /** spec/cluster/controller/status-exchange.mu */
@@ -1323,10 +1337,10 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(323, now !== state.quorate)) return x.refuse(323) // the value is unchanged
-  state.quorate = x.wrote(324, now)
-  if (x.asked(325, has(keysOf(state.reports), self))) {
-    x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
+  if (!x.asked(333, now !== state.quorate)) return x.refuse(333) // the value is unchanged
+  state.quorate = x.wrote(334, now)
+  if (x.asked(335, has(keysOf(state.reports), self))) {
+    announceQuorum(x)
   }
 }
 
@@ -1335,9 +1349,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    326,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:221:18'),
-  )) return x.refuse(326)
+    336,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:226:18'),
+  )) return x.refuse(336)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1345,11 +1359,13 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(327, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(327)
-  state.unsavedSighting = x.wrote(328, null)
-  if (!x.asked(329, state.reportAwaitsSave)) return x.refuse(329) // no report has waited for it
-  state.reportAwaitsSave = x.wrote(330, false)
-  sendStatusReport(x)
+  if (!x.asked(337, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(337)
+  state.unsavedSighting = x.wrote(338, null)
+  if (x.asked(339, state.reportAwaitsSave)) {
+    reportWhenSaved(x)
+  } else if (x.asked(340, state.quorumAwaitsSave)) {
+    announceQuorum(x)
+  }
 }
 
 /**
@@ -1360,12 +1376,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(331, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(332, put(state.reports, from2, report))
-        if (x.asked(333, from2 === self && report.quorate !== state.quorate)) {
-          x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
+      if (x.asked(341, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(342, put(state.reports, from2, report))
+        if (x.asked(343, from2 === self && report.quorate !== state.quorate)) {
+          announceQuorum(x)
         }
-        if (x.asked(334, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(344, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1373,51 +1389,51 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(335, same(theirs2, state.ring))) {
-        state.carried = x.wrote(336, put(state.carried, from2, carryover))
+      if (x.asked(345, same(theirs2, state.ring))) {
+        state.carried = x.wrote(346, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(337, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(338, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(347, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(348, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs4, report: report2 } = msg
-      if (x.asked(339, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(340, put(state.roleReports, from2, report2))
+      if (x.asked(349, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(350, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs5, deletions: known } = msg
-      if (x.asked(341, same(theirs5, state.ring))) {
-        state.deletions = x.wrote(342, union(state.deletions, known))
+      if (x.asked(351, same(theirs5, state.ring))) {
+        state.deletions = x.wrote(352, union(state.deletions, known))
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs6, able } = msg
-      if (x.asked(343, same(theirs6, state.ring))) {
+      if (x.asked(353, same(theirs6, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs7, resources } = msg
-      if (x.asked(344, same(theirs7, state.ring))) {
-        state.doubts = x.wrote(345, union(state.doubts, resources))
+      if (x.asked(354, same(theirs7, state.ring))) {
+        state.doubts = x.wrote(355, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(346, has(keysOf(state.reports), from2))) {
+      if (x.asked(356, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          347,
+          357,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '242:53'), { quorate: now })),
         )
         break matched
@@ -1425,9 +1441,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(348, has(keysOf(state.reports), from2))) {
+      if (x.asked(358, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          349,
+          359,
           put(
             state.reports,
             from2,
@@ -1441,9 +1457,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(350, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(360, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          351,
+          361,
           put(
             state.reports,
             from2,
@@ -1460,9 +1476,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(352, has(state.roleReports, from2) && node !== from2)) {
+        if (x.asked(362, has(state.roleReports, from2) && node !== from2)) {
           state.roleReports = x.wrote(
-            353,
+            363,
             put(
               state.roleReports,
               from2,
@@ -1472,23 +1488,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             ),
           )
         }
-        if (x.asked(354, from2 === self)) {
-          state.fenced = x.wrote(355, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(364, from2 === self)) {
+          state.fenced = x.wrote(365, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs8, node: node2 } = msg
-      if (x.asked(356, same(theirs8, state.ring))) {
+      if (x.asked(366, same(theirs8, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs9, fencer } = msg
-      if (x.asked(357, same(theirs9, state.ring))) {
-        if (x.asked(358, fencer === self)) {
+      if (x.asked(367, same(theirs9, state.ring))) {
+        if (x.asked(368, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1496,7 +1512,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(359, has(keysOf(state.reports), from2))) {
+      if (x.asked(369, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1524,29 +1540,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(360, done2)) {
+      if (x.asked(370, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(361, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(362, true)
+      if (x.asked(371, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(372, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(363, done3)) {
+      if (x.asked(373, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(364, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(365, true)
+      if (x.asked(374, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(375, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1558,9 +1574,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(366, has(keysOf(state.reports), from2))) {
+      if (x.asked(376, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          367,
+          377,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '281:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1569,15 +1585,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(368, same(theirs, state.ring))) {
+      if (x.asked(378, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(369, same(theirs2, state.ring))) {
-        if (x.asked(370, fencer === self)) {
+      if (x.asked(379, same(theirs2, state.ring))) {
+        if (x.asked(380, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1585,7 +1601,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(371, has(keysOf(state.reports), from2))) {
+      if (x.asked(381, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1593,16 +1609,16 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        372,
+        382,
         size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
           isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(373, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(383, emptyMap<string, SortedSet<NodeId>>())
       }
       takeBackDates(x, now2)
       state.replica = x.wrote(
-        374,
+        384,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1611,14 +1627,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(375, same(theirs3, state.ring))) {
+      if (x.asked(385, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(376, same(theirs4, state.ring))) {
+      if (x.asked(386, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1629,7 +1645,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(377, same(theirs5, state.ring))) {
+      if (x.asked(387, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1642,8 +1658,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(378, false)
-      state.fresh = x.wrote(379, false)
+      state.waits = x.wrote(388, false)
+      state.fresh = x.wrote(389, false)
       break matched
     }
     {
@@ -1662,12 +1678,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    380,
+    390,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(380)
-  state.own = x.wrote(381, afterResult(x, state.own, job, ending))
+  )) return x.refuse(390)
+  state.own = x.wrote(391, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1677,37 +1693,37 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(382, done2 && action !== 'on')) {
-    state.fenced = x.wrote(383, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(392, done2 && action !== 'on')) {
+    state.fenced = x.wrote(393, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(384, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(394, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(385, has(state.rebooting, node) && has(state.members, node))) return x.refuse(385)
+  if (!x.asked(395, has(state.rebooting, node) && has(state.members, node))) return x.refuse(395)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(386, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(396, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(387, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(397, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /** Multicasts the time, so that all members expire failures at the same point of the order. */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(388, sendsTicks(x))) return x.refuse(388) // another member keeps the time
+  if (!x.asked(398, sendsTicks(x))) return x.refuse(398) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
@@ -1730,7 +1746,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(389, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(399, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1741,7 +1757,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(390, !has(online(x), node2))) {
+      if (x.asked(400, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1753,14 +1769,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(391, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(401, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(392, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(402, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1780,7 +1796,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(393, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(403, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1788,16 +1804,16 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
 /** spec/cluster/controller/requests.mu */
 function onTicketsChanged(x: ControllerWork, { tickets }: TicketsChanged): void {
   const { state } = x
-  if (x.asked(394, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(404, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    395,
+    405,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(396, state.phase === 'Acting')) {
+  if (x.asked(406, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1805,18 +1821,18 @@ function onTicketsChanged(x: ControllerWork, { tickets }: TicketsChanged): void 
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(397, !same(written, state.attributes))) return x.refuse(397) // nothing has changed
+  if (!x.asked(407, !same(written, state.attributes))) return x.refuse(407) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(398, written)
+  state.attributes = x.wrote(408, written)
   // the first transition on this ring will use them
-  if (!x.asked(399, state.phase === 'Acting')) return x.refuse(399)
+  if (!x.asked(409, state.phase === 'Acting')) return x.refuse(409)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(400, completing)
+  state.restarting = x.wrote(410, completing)
   afterEvent(x)
 }
 
@@ -1835,7 +1851,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:63:13')
   state.replica = x.wrote(
-    401,
+    411,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1857,9 +1873,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(402, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(412, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(403, true)
+  state.held = x.wrote(413, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1870,13 +1886,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(404, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(404)
+  if (!x.asked(414, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(414)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:77:13')
-  if (x.asked(405, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(415, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    406,
+    416,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1892,7 +1908,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      407,
+      417,
       hostOf(
         valueAt(
           state.steps,
@@ -1905,7 +1921,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(408, true)
+  state.held = x.wrote(418, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1916,11 +1932,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    409,
+    419,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    410,
+    420,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1944,12 +1960,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(411, state.held || !same(without2, state.unheard))) return x.refuse(411)
-  if (x.asked(412, !same(without2, state.unheard))) {
+  if (!x.asked(421, state.held || !same(without2, state.unheard))) return x.refuse(421)
+  if (x.asked(422, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(413, false)
-  state.unheard = x.wrote(414, without2)
+  state.held = x.wrote(423, false)
+  state.unheard = x.wrote(424, without2)
   afterEvent(x)
 }
 
@@ -1957,7 +1973,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(415, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(415)
+  if (!x.asked(425, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(425)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
@@ -1970,7 +1986,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(416, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(426, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1983,7 +1999,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(417, id === shutdownBarrierId)) return x.refuse(417) // the answer is for the runtime
+  if (!x.asked(427, id === shutdownBarrierId)) return x.refuse(427) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1991,7 +2007,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(418, state.phase === 'Acting')) {
+  if (x.asked(428, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -2000,12 +2016,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(419, state.phase === 'Acting' && self === senior(x))) return x.refuse(419)
+  if (!x.asked(429, state.phase === 'Acting' && self === senior(x))) return x.refuse(429)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    420,
+    430,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -2014,15 +2030,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(421, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(431, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    422,
+    432,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(422)
+  )) return x.refuse(432)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -2053,16 +2069,16 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(423, state.phase === 'Acting')) return x.refuse(423) // a new ring gets a transition anyway
+  if (!x.asked(433, state.phase === 'Acting')) return x.refuse(433) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(424, size(instances) !== 0)) return x.refuse(424) // nothing was left active
+  if (!x.asked(434, size(instances) !== 0)) return x.refuse(434) // nothing was left active
   state.roles = x.wrote(
-    425,
+    435,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2070,7 +2086,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(426, state.dissenter !== null)) {
+  if (x.asked(436, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2079,10 +2095,10 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(427, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(427)
-  state.delayedPlan = x.wrote(428, 'PatientPlan')
+  if (!x.asked(437, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(437)
+  state.delayedPlan = x.wrote(438, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(429, usesTickets || afterHalt)) {
+  if (x.asked(439, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2091,9 +2107,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(430, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(440, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x)
-  } else if (x.asked(431, usesTickets)) {
+  } else if (x.asked(441, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2101,14 +2117,14 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  state.delayedPlan = x.wrote(432, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(442, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(433, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(443, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x)
   }
 }
@@ -2131,7 +2147,7 @@ function onPlanWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(434, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(444, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:90:54'))
   }
 }
@@ -2142,7 +2158,7 @@ function onUrgency(x: ControllerWork): void {
  */
 function onPlanPause(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(435, state.planFailed)) {
+  if (x.asked(445, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -2153,10 +2169,10 @@ function onPlanPause(x: ControllerWork): void {
 /** spec/cluster/controller/transition.mu */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  if (x.asked(436, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+  if (x.asked(446, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
     reportDroppedRoles(x)
   }
-  state.ringProtocol = x.wrote(437, protocol)
+  state.ringProtocol = x.wrote(447, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu */
@@ -2164,14 +2180,15 @@ function suspend(x: ControllerWork): void {
   const { config, state } = x
   x.become(0, 'Waiting')
   state.reportAwaitsSave = x.wrote(1, false)
-  state.reports = x.wrote(2, emptyMap<NodeId, MemberStatus>())
-  state.doubts = x.wrote(3, emptySet<string>())
-  state.carried = x.wrote(4, emptyMap<NodeId, Carryover>())
-  state.neverQuorate = x.wrote(5, emptySet<NodeId>())
-  state.roleReports = x.wrote(6, emptyMap<NodeId, RoleReport>())
-  state.unableToPlan = x.wrote(7, emptySet<NodeId>())
-  if (x.asked(8, !config.carriesRoles)) {
-    state.roles = x.wrote(9, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
+  state.quorumAwaitsSave = x.wrote(2, false)
+  state.reports = x.wrote(3, emptyMap<NodeId, MemberStatus>())
+  state.doubts = x.wrote(4, emptySet<string>())
+  state.carried = x.wrote(5, emptyMap<NodeId, Carryover>())
+  state.neverQuorate = x.wrote(6, emptySet<NodeId>())
+  state.roleReports = x.wrote(7, emptyMap<NodeId, RoleReport>())
+  state.unableToPlan = x.wrote(8, emptySet<NodeId>())
+  if (x.asked(9, !config.carriesRoles)) {
+    state.roles = x.wrote(10, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
   }
   x.cancel(startupTimeout)
 }
@@ -2183,24 +2200,23 @@ function suspend(x: ControllerWork): void {
  */
 function sendStatusReport(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(10, size(state.members) !== 0)) return // the ring has ended
+  if (!x.asked(11, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
-  if (x.asked(11, state.survived && tracksSurvivors(x))) {
-    state.own = x.wrote(12, asSurvivor(state.own))
+  if (x.asked(12, state.survived && tracksSurvivors(x))) {
+    state.own = x.wrote(13, asSurvivor(state.own))
   }
-  state.survived = x.wrote(13, false)
-  if (x.asked(14, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
-    state.own = x.wrote(15, withProbeFirst(state.own, false))
-    state.resetUnproven = x.wrote(16, false)
+  state.survived = x.wrote(14, false)
+  if (x.asked(15, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+    state.own = x.wrote(16, withProbeFirst(state.own, false))
+    state.resetUnproven = x.wrote(17, false)
   }
-  if (x.asked(17, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(18, state.ring.seq)
+  if (x.asked(18, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(19, state.ring.seq)
   }
-  recordMembers(x)
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      19,
+      20,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
@@ -2215,8 +2231,8 @@ function sendStatusReport(x: ControllerWork): void {
       }),
     )
   }
-  state.roles = x.wrote(20, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
-  state.fenced = x.wrote(21, emptySet<NodeId>())
+  state.roles = x.wrote(21, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
+  state.fenced = x.wrote(22, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
@@ -2230,7 +2246,10 @@ function sendStatusReport(x: ControllerWork): void {
     ).map(
       ([n2, h3]) => [
         n2,
-        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:92:20'), get(state.asOf, n2) ?? 0),
+        absenceOf(
+          itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:92:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:92:59'))),
+        ),
       ] as const
     ),
   )
@@ -2239,7 +2258,7 @@ function sendStatusReport(x: ControllerWork): void {
     fresh: state.fresh,
     departed: state.released,
     since: state.since,
-    panics: cib.panics,
+    panics: cib.panics && place(x) !== null,
     now: cib.now,
     own: state.own,
     rebooting: state.rebooting,
@@ -2247,7 +2266,7 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(22, size(state.doubted) !== 0)) {
+  if (x.asked(23, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -2270,9 +2289,9 @@ function sendStatusReport(x: ControllerWork): void {
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(23, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(24, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(25, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(24, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(25, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(26, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -2289,47 +2308,47 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      26,
+      27,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:134:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:139:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:134:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:139:51').own),
             true,
           ),
         }),
       ),
     )
-    if (x.asked(27, n === self)) {
-      state.own = x.wrote(28, withProbeFirst(asSurvivor(state.own), true))
+    if (x.asked(28, n === self)) {
+      state.own = x.wrote(29, withProbeFirst(asSurvivor(state.own), true))
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:136:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:141:18').unprobed.items) {
       state.reports = x.wrote(
-        29,
+        30,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:137:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:142:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:137:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:142:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(30, n === self)) {
-        state.inherited = x.wrote(31, dropKeys(state.inherited, setOf<Job>([job])))
-        state.own = x.wrote(32, withPendingOperation(state.own, job))
+      if (x.asked(31, n === self)) {
+        state.inherited = x.wrote(32, dropKeys(state.inherited, setOf<Job>([job])))
+        state.own = x.wrote(33, withPendingOperation(state.own, job))
         x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
       }
     }
     state.reports = x.wrote(
-      33,
+      34,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:144:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:149:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2343,36 +2362,70 @@ function admitSurvivors(x: ControllerWork): void {
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(34, 'Acting')
-  if (x.asked(35, tracksSurvivors(x))) {
+  x.become(35, 'Acting')
+  if (x.asked(36, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
-  for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(36, has(state.members, n))) {
+  state.seen = x.wrote(
+    37,
+    merge(
+      state.seen,
+      mapOf<NodeId, number>(
+        pairs(state.reports).filter(([n, r]) => r.since > (get(state.seen, n) ?? 0)).map(
+          ([n, r]) => [n, r.since] as const
+        ),
+      ),
+    ),
+  )
+  state.asOf = x.wrote(
+    38,
+    merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n2 => [n2, state.ring.seq] as const))),
+  )
+  for (const [n3, h] of pairs(state.replica.cluster.hosts)) {
+    if (x.asked(39, has(state.members, n3))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:163:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:163:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:171:29'),
+        valueAt(state.reports, n3, 'spec/cluster/controller/status-exchange.mu:171:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:164:28').departed
+          valueAt(state.reports, n3, 'spec/cluster/controller/status-exchange.mu:172:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:164:9',
+          'spec/cluster/controller/status-exchange.mu:172:9',
         ),
       })
     } else {
       state.seen = x.wrote(
-        37,
+        40,
         put(
           state.seen,
-          n,
+          n3,
           max(
-            new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:166:20',
+            new List<number>(state.reports.values.map(r2 => get(r2.seen, n3) ?? 0)),
+            'spec/cluster/controller/status-exchange.mu:174:20',
+          ),
+        ),
+      )
+      const absences = new List<Absence>(
+        state.reports.values.filter(r3 => has(keysOf(r3.absences), n3)).map(
+          r3 => valueAt(r3.absences, n3, 'spec/cluster/controller/status-exchange.mu:175:25')
+        ),
+      )
+      state.asOf = x.wrote(
+        41,
+        put(
+          state.asOf,
+          n3,
+          max(
+            append(
+              new List<number>(absences.items.map(a => a.seq)),
+              valueAt(state.seen, n3, 'spec/cluster/controller/status-exchange.mu:176:58'),
+            ),
+            'spec/cluster/controller/status-exchange.mu:176:20',
           ),
         ),
       )
@@ -2381,48 +2434,43 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:168:11'),
-            new List<Absence>(
-              state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:169:12')
-              ),
-            ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:170:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:177:38'),
+            absences,
+            valueAt(state.seen, n3, 'spec/cluster/controller/status-exchange.mu:177:62'),
           ),
-          'spec/cluster/controller/status-exchange.mu:167:9',
+          'spec/cluster/controller/status-exchange.mu:177:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:174:78'))
-    ).map(([n2, h2]) => n2),
+      ([n4, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:180:78'))
+    ).map(([n4, h2]) => n4),
   )
-  if (x.asked(38, size(down) !== 0)) {
+  if (x.asked(42, size(down) !== 0)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: down }))
   }
-  state.asOf = x.wrote(39, state.seen)
-  state.doubted = x.wrote(40, state.doubts)
-  state.memory = x.wrote(41, rememberDoubts(state.memory, cib, state.doubts, state.members))
-  state.doubts = x.wrote(42, emptySet<string>())
+  state.doubted = x.wrote(43, state.doubts)
+  state.memory = x.wrote(44, rememberDoubts(state.memory, cib, state.doubts, state.members))
+  state.doubts = x.wrote(45, emptySet<string>())
   cib = alter(cib, {
     now: maxOf(
-      pairs(state.reports).filter(([n3, r3]) => keepsTime(x, n3)),
-      ([n3, r3]) => r3.now,
+      pairs(state.reports).filter(([n5, r4]) => keepsTime(x, n5)),
+      ([n5, r4]) => r4.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:180:16',
+      'spec/cluster/controller/status-exchange.mu:185:16',
     ),
   })
-  cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
+  cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:182:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:187:51'),
     ),
   })
   state.replica = x.wrote(
-    43,
+    46,
     Replica$({
       place: SequenceNumber$({ ring: state.ring, index: 0 }),
       cluster: alter(state.replica.cluster, { cib }),
@@ -2431,17 +2479,17 @@ function buildStatus(x: ControllerWork): void {
   mergeRoles(x)
   shareDeletions(x)
   state.waits = x.wrote(
-    44,
-    state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
+    47,
+    state.reports.values.every(r6 => r6.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(45, state.waits)) {
+  if (x.asked(48, state.waits)) {
     x.arm(startupTimeout, config.joining)
   } else {
-    state.fresh = x.wrote(46, false)
+    state.fresh = x.wrote(49, false)
   }
   state.reports = x.wrote(
-    47,
-    mapValues(state.reports, (r6, n4) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n4))),
+    50,
+    mapValues(state.reports, (r7, n6) => withoutConsumedFields(r7, has(keysOf(state.replica.cluster.hosts), n6))),
   )
   adoptCarryover(x)
   updateQuorum(x)
@@ -2455,20 +2503,20 @@ function buildStatus(x: ControllerWork): void {
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    48,
+    51,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(49, quorum(x))) {
+  if (x.asked(52, quorum(x))) {
     state.replica = x.wrote(
-      50,
+      53,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
-    state.hadQuorum = x.wrote(51, true)
-    state.neverQuorate = x.wrote(52, emptySet<NodeId>())
+    state.hadQuorum = x.wrote(54, true)
+    state.neverQuorate = x.wrote(55, emptySet<NodeId>())
   }
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
@@ -2477,26 +2525,37 @@ function updateQuorum(x: ControllerWork): void {
 
 /** spec/cluster/controller/sightings.mu */
 function recordMembers(x: ControllerWork): void {
-  const { state } = x
+  const { config, state } = x
+  // a newcomer can start nothing on this ring
+  if (!x.asked(56, state.quorate || quorumPolicyOf(state.replica.cluster.cib) === 'ignore')) return
   state.seen = x.wrote(
-    53,
+    57,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
+  // no newcomer has to be saved
+  if (!x.asked(58, config.awaitsSaves && !subset(state.members, state.companions))) return
+  state.companions = x.wrote(59, state.members)
+  state.unsavedSighting = x.wrote(60, state.ring.seq)
+  x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Controller', number: state.ring.seq }))
 }
 
 /** Sends the status report, or has it wait for the save. (spec/cluster/controller/sightings.mu) */
 function reportWhenSaved(x: ControllerWork): void {
-  const { config, state } = x
-  if (x.asked(54, config.awaitsSaves && !subset(state.members, state.companions))) {
-    recordMembers(x)
-    state.companions = x.wrote(55, state.members)
-    state.unsavedSighting = x.wrote(56, state.ring.seq)
-    x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Controller', number: state.ring.seq }))
-  }
-  if (x.asked(57, state.unsavedSighting !== null && !subset(ringNodesOf(state.replica.cluster), state.members))) {
-    state.reportAwaitsSave = x.wrote(58, true)
-  } else {
+  const { state } = x
+  recordMembers(x)
+  state.reportAwaitsSave = x.wrote(61, mustAwaitSave(x))
+  if (x.asked(62, !state.reportAwaitsSave)) {
     sendStatusReport(x)
+  }
+}
+
+/** Announces a change of quorum since the report. A loss never waits. (spec/cluster/controller/sightings.mu) */
+function announceQuorum(x: ControllerWork): void {
+  const { state } = x
+  recordMembers(x)
+  state.quorumAwaitsSave = x.wrote(63, state.quorate && mustAwaitSave(x))
+  if (x.asked(64, !state.quorumAwaitsSave)) {
+    x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
   }
 }
 
@@ -2504,7 +2563,7 @@ function reportWhenSaved(x: ControllerWork): void {
 function setHostHistory(x: ControllerWork, host: number, now: NodeHistory): void {
   const { state } = x
   state.replica = x.wrote(
-    59,
+    65,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -2528,9 +2587,9 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(60, has(keysOf(state.reports), from2))) {
+    if (x.asked(66, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        61,
+        67,
         put(
           state.reports,
           from2,
@@ -2558,21 +2617,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(62, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(68, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:45:53')))
     }
-    if (x.asked(63, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(69, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(64, from2 === self)) {
-        state.own = x.wrote(65, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(70, from2 === self)) {
+        state.own = x.wrote(71, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
-    if (x.asked(66, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(72, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(67, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(73, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
-    if (x.asked(68, size(mine) !== 0)) {
+    if (x.asked(74, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h), state.ringProtocol))
     }
   }
@@ -2598,7 +2657,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
     state.lasting = x.wrote(
-      69,
+      75,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -2609,17 +2668,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(70, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(76, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    71,
+    77,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(72, !state.stale)) {
-    state.doubted = x.wrote(73, without(state.doubted, names))
+  if (x.asked(78, !state.stale)) {
+    state.doubted = x.wrote(79, without(state.doubted, names))
   }
 }
 
@@ -2629,13 +2688,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(74, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(75, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(80, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(81, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:82:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   state.replica = x.wrote(
-    76,
+    82,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -2649,22 +2708,22 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
       }),
     }),
   )
-  if (x.asked(77, !alive)) {
+  if (x.asked(83, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
-  state.roles = x.wrote(78, dropKeys(state.roles, setOf<NodeId>([node])))
+  state.roles = x.wrote(84, dropKeys(state.roles, setOf<NodeId>([node])))
   unlock(
     x,
     setOf<string>(pairs(state.locks).filter(([name2, lock]) => lock.node === node).map(([name2, lock]) => name2)),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(79, alive || size(over) === 0)) {
+  if (x.asked(85, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(80, node === self)) {
+  if (x.asked(86, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -2675,7 +2734,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    81,
+    87,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:107:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -2690,20 +2749,20 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(82, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(88, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(83, node === self)) {
-    state.own = x.wrote(84, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(89, node === self)) {
+    state.own = x.wrote(90, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(85, node === self)) {
+  if (x.asked(91, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -2711,11 +2770,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(86, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(92, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    87,
+    93,
     put(
       state.reports,
       fencer,
@@ -2766,12 +2825,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(88, has(nodes, self))) {
-    state.own = x.wrote(89, afterCleanup(state.own, cleanup, names))
+  if (x.asked(94, has(nodes, self))) {
+    state.own = x.wrote(95, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(90, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(96, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2796,9 +2855,9 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(91, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(97, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    92,
+    98,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2815,8 +2874,11 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(93, state.phase === 'Acting')) return // the configuration changes only while the controller acts
-  state.roles = x.wrote(94, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
+  if (x.asked(99, !state.quorate)) {
+    recordMembers(x)
+  }
+  if (!x.asked(100, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  state.roles = x.wrote(101, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
     x,
@@ -2825,17 +2887,17 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:127:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        95,
+        102,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:126:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:128:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:126:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:128:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -2859,8 +2921,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(96, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(97, withStoppedInDoubt(state.own, names))
+  if (!x.asked(103, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(104, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2872,8 +2934,8 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(98, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(99, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(105, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(106, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2883,58 +2945,58 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      100,
+      107,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:166:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:168:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:167:36'),
-        'spec/cluster/controller/requests.mu:167:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:169:36'),
+        'spec/cluster/controller/requests.mu:169:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:169:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:171:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:168:9',
+          'spec/cluster/controller/requests.mu:170:9',
         ),
       })
-    } else if (x.asked(101, has(keysOf(state.reports), n))) {
+    } else if (x.asked(108, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:173:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:173:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:175:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:175:48').own,
           ),
-          'spec/cluster/controller/requests.mu:173:9',
+          'spec/cluster/controller/requests.mu:175:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(102, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(109, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      103,
+      110,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:178:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:180:46')] as const
           ),
         ),
       ),
     )
-    state.index = x.wrote(104, indexOf(state.steps))
+    state.index = x.wrote(111, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.pausedPromotions = x.wrote(105, emptyMap<string, SortedSet<NodeId>>())
-  state.replica = x.wrote(106, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  state.pausedPromotions = x.wrote(112, emptyMap<string, SortedSet<NodeId>>())
+  state.replica = x.wrote(113, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
   recordDeletions(x, before2.cib, changed)
 }
 
@@ -2946,13 +3008,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(107, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(114, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    108,
+    115,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(109, true)
+  state.held = x.wrote(116, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -2978,11 +3040,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the cluster has no satellites
-  if (!x.asked(110, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
+  if (!x.asked(117, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    111,
+    118,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
@@ -3003,10 +3065,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(112, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(113, true)
+  if (!x.asked(119, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(120, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(114, self === min(state.members, 'spec/cluster/controller/satellites.mu:52:16'))) {
+  if (x.asked(121, self === min(state.members, 'spec/cluster/controller/satellites.mu:52:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3014,7 +3076,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(115, has(state.remotes, host))) {
+  if (x.asked(122, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:57:54'),
@@ -3031,14 +3093,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(116, node === self)) {
+    if (x.asked(123, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(117, node === self)) return // another node shuts down
-    state.own = x.wrote(118, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(124, node === self)) return // another node shuts down
+    state.own = x.wrote(125, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:33:9'))
   }
 }
@@ -3046,7 +3108,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/time.mu */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(119, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
+  if (!x.asked(126, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -3061,11 +3123,11 @@ function sendCarryover(x: ControllerWork): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(120, adopted.time)
-  state.locks = x.wrote(121, adopted.locks)
-  state.carried = x.wrote(122, emptyMap<NodeId, Carryover>())
+  state.time = x.wrote(127, adopted.time)
+  state.locks = x.wrote(128, adopted.locks)
+  state.carried = x.wrote(129, emptyMap<NodeId, Carryover>())
   state.replica = x.wrote(
-    123,
+    130,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
     }),
@@ -3077,15 +3139,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(124, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(125, calendarOf(cib) !== null)
+  if (!x.asked(131, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(132, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(126, self === senior(x))) {
+  if (x.asked(133, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3097,11 +3159,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(127, now)
-  state.awaitingTime = x.wrote(128, false)
-  state.locks = x.wrote(129, datedAt(state.locks, now.utc))
+  state.time = x.wrote(134, now)
+  state.awaitingTime = x.wrote(135, false)
+  state.locks = x.wrote(136, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(130, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(137, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3110,9 +3172,9 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(131, keepsTime(x, node))) {
+  if (x.asked(138, keepsTime(x, node))) {
     state.replica = x.wrote(
-      132,
+      139,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(now, ending.at) }),
@@ -3121,10 +3183,10 @@ function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult
     )
   }
   // the result has kept its date
-  if (!x.asked(133, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  if (!x.asked(140, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:122:31'))
   state.postdated = x.wrote(
-    134,
+    141,
     put(
       state.postdated,
       node,
@@ -3149,10 +3211,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:131:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(135, corrected < date)) {
+      if (x.asked(142, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          136,
+          143,
           put(
             state.postdated,
             node,
@@ -3171,15 +3233,15 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(137, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(138, dropKeys(state.locks, names))
+  if (!x.asked(144, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(145, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(139, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(146, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3198,11 +3260,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(140, true)
+      state.partial = x.wrote(147, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        141,
+        148,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3223,10 +3285,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(142, false)
+  state.partial = x.wrote(149, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(143, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(150, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3237,7 +3299,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    144,
+    151,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -3250,7 +3312,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    145,
+    152,
     put(
       state.pausedPromotions,
       name2,
@@ -3262,7 +3324,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function endPause(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(146, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(153, emptyMap<string, SortedSet<NodeId>>())
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
@@ -3277,12 +3339,12 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
             ([n, h]) => itemAt(
               state.replica.cluster.cib.nodes,
               h,
-              'spec/cluster/controller/activation.mu:47:57',
+              'spec/cluster/controller/activation.mu:49:57',
             ).name ===
               route.target
           ).map(([n, h]) => n),
         ),
-        'spec/cluster/controller/activation.mu:47:9',
+        'spec/cluster/controller/activation.mu:49:9',
       )
     : node
   const isGated = state.ringProtocol >= gateProtocol
@@ -3294,8 +3356,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(147, isGated)) {
-    state.memory = x.wrote(148, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(154, isGated)) {
+    state.memory = x.wrote(155, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3304,7 +3366,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(149, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(156, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3323,19 +3385,33 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(150, append(state.refusals, action))
+  state.refusals = x.wrote(157, append(state.refusals, action))
   state.steps = x.wrote(
-    151,
+    158,
     dropKeys(
       state.steps,
       only(
         withSuccessors(state.steps, setOf<number>([id])),
-        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:74:98').begun,
+        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:76:98').begun,
       ),
     ),
   )
-  state.index = x.wrote(152, indexOf(state.steps))
-  arrange(x, replansAtRefusal(state.steps))
+  state.index = x.wrote(159, indexOf(state.steps))
+  arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
+}
+
+/**
+ * At the beginning of a transition. After the last retry, only an event can have caused it, and the count begins again.
+ * (spec/cluster/controller/activation.mu)
+ */
+function forgetRefusals(x: ControllerWork): void {
+  const { state } = x
+  const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
+  state.retriesAfterRefusal = x.wrote(
+    160,
+    isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:84:44') : 0,
+  )
+  state.refusals = x.wrote(161, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
@@ -3343,7 +3419,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
   const { state } = x
   // the gate does not need to know
   if (!x.asked(
-    153,
+    162,
     state.ringProtocol >= gateProtocol && !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped,
   )) return
   x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
@@ -3356,10 +3432,10 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(154, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(163, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:88:20'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:97:20'),
     job,
     null,
   )
@@ -3368,15 +3444,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(155, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(164, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    156,
+    165,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(157, target !== node)) {
-    state.roles = x.wrote(158, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(166, target !== node)) {
+    state.roles = x.wrote(167, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3386,14 +3462,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
   // the result changes no role
   if (!x.asked(
-    159,
+    168,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:46:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    160,
+    169,
     setRecord(
       state.roles,
       node,
@@ -3412,10 +3488,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(161, history.class !== 'stonith')) {
+      if (x.asked(170, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          162,
+          171,
           setRecord(
             state.roles,
             n,
@@ -3438,7 +3514,7 @@ function reportRoles(x: ControllerWork): void {
   const { config, state } = x
   // there is nothing to report
   if (!x.asked(
-    163,
+    172,
     config.carriesRoles && state.ringProtocol >= rolesProtocol && (size(state.roles) !== 0 || state.mayHaveForgotten),
   )) return
   x.emit(Announce$({
@@ -3465,7 +3541,7 @@ function reportDroppedRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(164, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(173, state.ringProtocol >= rolesProtocol)) {
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
         state.members.items.map(n => [n, rolesOfMember(state.roleReports, n, state.doubted)] as const),
@@ -3487,18 +3563,18 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(165, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(174, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(166, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(175, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    167,
+    176,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(168, false)
+    state.mayHaveForgotten = x.wrote(177, false)
   }
-  state.roleReports = x.wrote(169, emptyMap<NodeId, RoleReport>())
+  state.roleReports = x.wrote(178, emptyMap<NodeId, RoleReport>())
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
 
@@ -3506,14 +3582,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(170, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(179, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(171, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(172, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(180, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(181, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3533,7 +3609,10 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  state.deletions = x.wrote(173, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  if (x.asked(182, state.ringProtocol >= successorsProtocol)) {
+    state.deletions = x.wrote(183, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  }
+  state.deletions = x.wrote(184, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -3541,7 +3620,7 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function reportDeletions(x: ControllerWork): void {
   const { state } = x
   // there is nothing to report
-  if (!x.asked(174, size(state.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) return
+  if (!x.asked(185, size(state.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) return
   x.emit(Announce$({
     kind: 'Announce',
     word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: state.deletions }),
@@ -3554,9 +3633,9 @@ function reportDeletions(x: ControllerWork): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(175, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(186, stillDeleted(state.deletions, state.replica.cluster.cib))
   state.replica = x.wrote(
-    176,
+    187,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: withDeletions(
@@ -3571,12 +3650,12 @@ function shareDeletions(x: ControllerWork): void {
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(177, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(188, size(state.deletions) !== 0)) return // no deletion is in progress
   let unprobed: SortedSet<string> = emptySet<string>()
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(178, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(189, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -3587,12 +3666,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(179, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(190, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(180, isFallback)) {
+  if (x.asked(191, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -3601,7 +3680,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    181,
+    192,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -3614,10 +3693,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(182, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(183, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(193, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(194, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      184,
+      195,
       put(
         state.expectedDigests,
         from2,
@@ -3625,7 +3704,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(185, from2)
+    state.dissenter = x.wrote(196, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
@@ -3635,15 +3714,15 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(186, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(187, false)
+  if (x.asked(197, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(198, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(188, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(199, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(189, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(190, true)
+  if (x.asked(200, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(201, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -3652,15 +3731,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(191, true)
+    state.planFailed = x.wrote(202, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(192, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(203, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(193, false)
-    if (x.asked(194, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(204, false)
+    if (x.asked(205, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -3670,7 +3749,7 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function reportIfUnableToPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(195, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(206, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
 }
@@ -3679,10 +3758,10 @@ function reportIfUnableToPlan(x: ControllerWork): void {
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    196,
+    207,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(197, state.phase === 'Acting')) {
+  if (x.asked(208, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -3691,19 +3770,19 @@ function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
-  state.exposed = x.wrote(198, size(state.doubted) !== 0)
+  state.exposed = x.wrote(209, size(state.doubted) !== 0)
   state.vacant = x.wrote(
-    199,
+    210,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
-  state.routes = x.wrote(200, emptyMap<number, Route>())
-  state.lasting = x.wrote(201, emptySet<number>())
-  state.delays = x.wrote(202, emptyMap<number, number>())
-  state.nextExpiry = x.wrote(203, null)
+  state.routes = x.wrote(211, emptyMap<number, Route>())
+  state.lasting = x.wrote(212, emptySet<number>())
+  state.delays = x.wrote(213, emptyMap<number, number>())
+  state.nextExpiry = x.wrote(214, null)
   rearrange(x, List.of<Replan>())
-  state.partial = x.wrote(204, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
+  state.partial = x.wrote(215, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
   state.barred = x.wrote(
-    205,
+    216,
     given(
       place(x),
       it =>
@@ -3721,13 +3800,13 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(206, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(207, 'UrgentPlan')
-  if (x.asked(208, !has(state.armed, urgency))) {
+  if (!x.asked(217, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(218, 'UrgentPlan')
+  if (x.asked(219, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:68:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:69:5'))
-  if (x.asked(209, !has(state.armed, ticketWait))) {
+  if (x.asked(220, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -3735,7 +3814,7 @@ function hurryPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(210, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(221, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -3743,7 +3822,7 @@ function abandonUrgentPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(211, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(222, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
@@ -3756,9 +3835,9 @@ function abandonPlan(x: ControllerWork, why: string): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(212, true)
-  state.onlyNotified = x.wrote(213, false)
-  state.restarting = x.wrote(214, emptySet<number>())
+  state.stale = x.wrote(223, true)
+  state.onlyNotified = x.wrote(224, false)
+  state.restarting = x.wrote(225, emptySet<number>())
 }
 
 /**
@@ -3768,7 +3847,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    215,
+    226,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:50:28'),
@@ -3777,16 +3856,16 @@ function afterEvent(x: ControllerWork): void {
   )
   advance(x)
   if (x.asked(
-    216,
+    227,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(217, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(228, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(218, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(229, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3796,7 +3875,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(219, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(230, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
@@ -3808,34 +3887,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(220, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(231, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(221, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(222, state.stale)) {
+  if (!x.asked(232, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(233, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(223, !state.held)) return // satellites have yet to report
-  if (!x.asked(224, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(225, state.stale && !underWay(x))) {
+  if (!x.asked(234, !state.held)) return // satellites have yet to report
+  if (!x.asked(235, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(236, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(226, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(237, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(227, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(238, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:89:5')
     computeTransition(x)
   }
-  if (x.asked(228, state.stale)) {
-    state.due = x.wrote(229, emptySet<number>())
-    state.backlog = x.wrote(230, emptyMap<number, List<number>>())
+  if (x.asked(239, state.stale)) {
+    state.due = x.wrote(240, emptySet<number>())
+    state.backlog = x.wrote(241, emptyMap<number, List<number>>())
   }
-  if (!x.asked(231, !state.stale)) return // actions are in flight
+  if (!x.asked(242, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(232, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(243, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:97:5')
     for (const id of next.items) {
       admit(x, id)
@@ -3843,9 +3922,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(233, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(244, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(234, size(absent) >= size(state.members))) {
+    if (x.asked(245, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3873,9 +3952,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(235, emptySet<number>())
+  state.due = x.wrote(246, emptySet<number>())
   if (x.asked(
-    236,
+    247,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -3893,8 +3972,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(237, isFull(x, h))) {
-        state.backlog = x.wrote(238, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(248, isFull(x, h))) {
+        state.backlog = x.wrote(249, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3910,10 +3989,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:141:54'))
-  for (let turn = 0; x.asked(239, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(250, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:141:5')
     if (x.asked(
-      240,
+      251,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:10')) &&
         !valueAt(
           state.steps,
@@ -3926,7 +4005,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    241,
+    252,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -3938,21 +4017,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      242,
+      253,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(243, false)
+      state.onlyNotified = x.wrote(254, false)
     }
-    state.due = x.wrote(244, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(255, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      245,
+      256,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:156:39')),
     )
-    state.steps = x.wrote(246, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(257, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -3961,7 +4040,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(247, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(258, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:170:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -3997,10 +4076,10 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(248, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(249, requests)
-  if (x.asked(250, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(251, false)
+  if (!x.asked(259, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(260, requests)
+  if (x.asked(261, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(262, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -4011,13 +4090,13 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(252, planned === null)) {
+  if (x.asked(263, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(253, planned !== null)) return // a member cannot plan
+  if (!x.asked(264, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(254, planned.begins)) {
-      state.memory = x.wrote(255, input2.memory)
+    if (x.asked(265, planned.begins)) {
+      state.memory = x.wrote(266, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
       for (const s of planned.steps.values) {
@@ -4035,14 +4114,14 @@ function computeTransition(x: ControllerWork): void {
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
-  state.followsFallback = x.wrote(256, isFallback)
-  state.stale = x.wrote(257, false)
-  state.restarting = x.wrote(258, emptySet<number>())
-  state.refusals = x.wrote(259, List.of<RefusedAction>())
-  state.steps = x.wrote(260, planned)
-  state.index = x.wrote(261, indexOf(state.steps))
-  state.due = x.wrote(262, keysOf(state.steps))
-  state.backlog = x.wrote(263, emptyMap<number, List<number>>())
+  state.followsFallback = x.wrote(267, isFallback)
+  state.stale = x.wrote(268, false)
+  state.restarting = x.wrote(269, emptySet<number>())
+  forgetRefusals(x)
+  state.steps = x.wrote(270, planned)
+  state.index = x.wrote(271, indexOf(state.steps))
+  state.due = x.wrote(272, keysOf(state.steps))
+  state.backlog = x.wrote(273, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4050,36 +4129,36 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const { state } = x
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
-  state.doubted = x.wrote(264, plan.doubted)
-  state.exposed = x.wrote(265, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(266, routesOf(state.steps, work))
-  state.lasting = x.wrote(267, unabortable(state.steps, work))
+  state.doubted = x.wrote(274, plan.doubted)
+  state.exposed = x.wrote(275, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(276, routesOf(state.steps, work))
+  state.lasting = x.wrote(277, unabortable(state.steps, work))
   state.delays = x.wrote(
-    268,
+    278,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      269,
+      279,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(270, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:262:10'))) {
+    if (x.asked(280, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:262:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(271, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(281, put(state.vacant, ticket, result))
     }
-    if (x.asked(272, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:263:10') && !done2)) {
+    if (x.asked(282, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:263:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(273, plan.notifiesOnce)
-  state.locks = x.wrote(274, plan.locks)
-  if (x.asked(275, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(283, plan.notifiesOnce)
+  state.locks = x.wrote(284, plan.locks)
+  if (x.asked(285, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(276, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(286, nextExpiryIn(work))
   state.barred = x.wrote(
-    277,
+    287,
     given(
       place(x),
       it =>
@@ -4087,7 +4166,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(278, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(288, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4106,26 +4185,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(279, admitted)) return // the gate has refused it
+  if (!x.asked(289, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:312:45').action
-  if (x.asked(280, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(281, dropKeys(state.locks, setOf<string>([job.name])))
+  if (x.asked(290, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(291, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(282, has(state.remotes, h))) {
+  if (x.asked(292, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(283, route !== null)) {
-    state.doubted = x.wrote(284, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(293, route !== null)) {
+    state.doubted = x.wrote(294, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(285, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(295, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        286,
+        296,
         put(
           state.reports,
           n,
@@ -4136,9 +4215,9 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
       )
     }
   }
-  if (!x.asked(287, h === place(x))) return // another node runs it
-  state.own = x.wrote(288, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(289, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(297, h === place(x))) return // another node runs it
+  state.own = x.wrote(298, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(299, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
@@ -4158,19 +4237,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:336:59'))
         : false,
   )
-  if (x.asked(290, hostOf(step) === null || unreachable)) {
+  if (x.asked(300, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(291, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(301, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      292,
+      302,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:343:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(293, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(303, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -4188,8 +4267,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h3, job: job2 } = it2
       setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
       commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(294, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(295, withoutMonitor(state.own, job2))
+      if (!x.asked(304, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(305, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -4203,11 +4282,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h5, name: name3 } = it2
       const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(296, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(306, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(297, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(307, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          298,
+          308,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -4222,8 +4301,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
-      if (x.asked(299, state.exposed)) {
-        if (x.asked(300, h6 === place(x))) {
+      if (x.asked(309, state.exposed)) {
+        if (x.asked(310, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -4233,7 +4312,7 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h7 } = it2
       state.replica = x.wrote(
-        301,
+        311,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
@@ -4248,8 +4327,8 @@ function fire(x: ControllerWork, id: number): void {
         }),
       )
       commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(302, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(303, true)
+      if (!x.asked(312, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(313, true)
       x.emit(Departing$({
         kind: 'Departing',
         vacant: size(activeIn(state.own)) === 0 &&
@@ -4271,8 +4350,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(304, host === place(x))) {
-    state.own = x.wrote(305, withFailuresCleared(state.own, name2))
+  if (x.asked(314, host === place(x))) {
+    state.own = x.wrote(315, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -4281,8 +4360,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(306, host === place(x))) {
-    state.own = x.wrote(307, withoutHistory(state.own, name2))
+  if (x.asked(316, host === place(x))) {
+    state.own = x.wrote(317, withoutHistory(state.own, name2))
   }
 }
 
@@ -4295,12 +4374,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(308, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(318, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(309, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(319, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4350,6 +4429,14 @@ function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
+/**
+ * That a node was lost is news only as far as it may have started something. It must not outdate a fencing by another partition.
+ * (spec/cluster/controller/status-exchange.mu)
+ */
+function dateOfAbsence({ state }: ControllerReading, node: NodeId, clean: boolean): number {
+  return clean ? get(state.asOf, node) ?? 0 : Math.min(get(state.asOf, node) ?? 0, get(state.seen, node) ?? 0)
+}
+
 /** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
   return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
@@ -4367,6 +4454,11 @@ function withoutConsumedFields(report: MemberStatus, listed: boolean): MemberSta
     absences: emptyMap<NodeId, Absence>(),
     seen: emptyMap<NodeId, number>(),
   })
+}
+
+/** spec/cluster/controller/sightings.mu */
+function mustAwaitSave({ state }: ControllerReading): boolean {
+  return state.unsavedSighting !== null && !subset(ringNodesOf(state.replica.cluster), state.members)
 }
 
 /** A host's history in the replica. */
@@ -4400,8 +4492,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:148:24'),
-    'spec/cluster/controller/requests.mu:148:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:150:24'),
+    'spec/cluster/controller/requests.mu:150:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -4491,7 +4583,7 @@ function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId)
 function nodeAt({ state }: ControllerReading, host: number): NodeId {
   return min(
     setOf<NodeId>(pairs(state.replica.cluster.hosts).filter(([n, h]) => h === host).map(([n, h]) => n)),
-    'spec/cluster/controller/activation.mu:31:32',
+    'spec/cluster/controller/activation.mu:33:32',
   )
 }
 
@@ -4696,442 +4788,452 @@ const settingsOfController: Settings<ControllerConfig> = {
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'become Waiting', field: 'phase' },
   /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 40, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 42, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 44, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 8 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 47, column: 8, text: 'not config.carriesRoles' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 47, column: 34, text: 'roles := {}', field: 'roles' },
-  /* 10 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 11 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 77, column: 5, text: 'survived := false', field: 'survived' },
-  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 80, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 17 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 82, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 82, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 109, column: 8, text: 'doubted != {}' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 125, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 10, text: 'n == self' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 12, text: 'n == self' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 5, text: 'become Acting', field: 'phase' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 8, text: 'tracksSurvivors()' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 10, text: 'n in members' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 166, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 8, text: 'down != {}' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 177, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 187, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 8, text: 'awaitingNodes' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 209, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 210, column: 8, text: 'quorum()' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 211, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 213, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 21, column: 29, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 25, column: 8, text: 'config.awaitsSaves and not members subset companions' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 27, column: 7, text: 'companions := members', field: 'companions' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 28, column: 7, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 31, column: 8, text: 'unsavedSighting != None and not ringNodesOf(replica.cluster) subset members' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 32, column: 7, text: 'reportAwaitsSave := true', field: 'reportAwaitsSave' },
-  /* 59 */ { kind: 'assign', file, line: 321, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 26, column: 18, text: 'from in keys(reports)' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 48, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 50, column: 14, text: 'from == self' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 50, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 52, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 55, column: 12, text: 'mine != {}' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 71 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 73, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 75, column: 8, text: 'not aborted' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 75, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 80, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 81, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 85, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 86, column: 8, text: 'not alive' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'roles := roles - { node }', field: 'roles' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
-  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 112, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 117, column: 8, text: 'node == self' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 117, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 8, text: 'self in nodes' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 84, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 118, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 119, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 137, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 157, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 166, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 172, column: 17, text: 'n in keys(reports)' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 177, column: 8, text: 'given.hosts != before.hosts' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 179, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 183, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 31, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 32, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 45, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 8, text: 'self == min(members)' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 8, text: 'host in remotes' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
-  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 124 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 22, column: 10, text: 'deletions != {} and ringProtocol >= deletionProtocol', reason: 'there is nothing to report' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 28, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 29, column: 5, text: 'replica.cluster.cib := withDeletions( replica.cluster.cib, if ringProtocol >= deletionProtocol then deletions else {} )', field: 'replica' },
-  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 36, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 8, text: 'phase == Acting' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 69, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 70, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 71, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 72, column: 5, text: 'delays := {}', field: 'delays' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 73, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 75, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 76, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 66, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 68, column: 8, text: 'not armed(urgency)' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 70, column: 8, text: 'not armed(ticketWait)' },
-  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 67, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and not underWay()' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 227 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'aborted and not underWay()' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'aborted' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'due := {}', field: 'due' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 92, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 94, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 232 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'next != []' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 104, column: 10, text: 'size(absent) >= size(members)' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 5, text: 'due := {}', field: 'due' },
-  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 122, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 237 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 133, column: 21, text: 'isFull(h)' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 133, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 239 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 143, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 152, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 247 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 170, column: 11, text: 'unblockedLasting() != {}' },
-  /* 248 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'requests == {}' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'planned == None' },
-  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'plan.begins' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 10, text: 'vacant[ticket]' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'vacant[ticket] and not done' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'h in remotes' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'route != None' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 289 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 339, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 291 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 341, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 344, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 296 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 363, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 366, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 372, column: 29, text: 'exposed' },
-  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 372, column: 43, text: 'Some(h) == place()' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 302 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 379, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 380, column: 9, text: 'released := true', field: 'released' },
-  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 391, column: 8, text: 'Some(host) == place()' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 396, column: 8, text: 'Some(host) == place()' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 396, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 308 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 403, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 309 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 405, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 310 */ { kind: 'assign', file, line: 219, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 311 */ { kind: 'assign', file, line: 220, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 312 */ { kind: 'assign', file, line: 222, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'companions := companions & along', field: 'companions' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := {}', field: 'members' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 35, column: 5, text: 'members := all', field: 'members' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 8, text: 'not established' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'self in keys(reports)' },
-  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 221, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 331 */ { kind: 'where', file, line: 231, column: 41, text: 'theirs == ring and from in members' },
-  /* 332 */ { kind: 'assign', file, line: 232, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 333 */ { kind: 'if', file, line: 233, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 334 */ { kind: 'if', file, line: 234, column: 12, text: 'members subset keys(reports)' },
-  /* 335 */ { kind: 'where', file, line: 236, column: 44, text: 'theirs == ring' },
-  /* 336 */ { kind: 'assign', file, line: 236, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 337 */ { kind: 'where', file, line: 237, column: 34, text: 'theirs == ring' },
-  /* 338 */ { kind: 'assign', file, line: 237, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 339 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
-  /* 340 */ { kind: 'assign', file, line: 238, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 341 */ { kind: 'where', file, line: 239, column: 43, text: 'theirs == ring' },
-  /* 342 */ { kind: 'assign', file, line: 239, column: 61, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 343 */ { kind: 'where', file, line: 240, column: 35, text: 'theirs == ring' },
-  /* 344 */ { kind: 'where', file, line: 241, column: 40, text: 'theirs == ring' },
-  /* 345 */ { kind: 'assign', file, line: 241, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 346 */ { kind: 'where', file, line: 242, column: 28, text: 'from in keys(reports)' },
-  /* 347 */ { kind: 'assign', file, line: 242, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 348 */ { kind: 'where', file, line: 243, column: 42, text: 'from in keys(reports)' },
-  /* 349 */ { kind: 'assign', file, line: 243, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 350 */ { kind: 'where', file, line: 248, column: 35, text: 'done and from in keys(reports)' },
-  /* 351 */ { kind: 'assign', file, line: 249, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 352 */ { kind: 'if', file, line: 250, column: 12, text: 'from in roleReports and node != from' },
-  /* 353 */ { kind: 'assign', file, line: 251, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 354 */ { kind: 'if', file, line: 253, column: 12, text: 'from == self' },
-  /* 355 */ { kind: 'assign', file, line: 253, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 356 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
-  /* 357 */ { kind: 'where', file, line: 256, column: 42, text: 'theirs == ring' },
-  /* 358 */ { kind: 'if', file, line: 256, column: 63, text: 'fencer == self' },
-  /* 359 */ { kind: 'where', file, line: 259, column: 30, text: 'from in keys(reports)' },
-  /* 360 */ { kind: 'where', file, line: 269, column: 35, text: 'done' },
-  /* 361 */ { kind: 'where', file, line: 270, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 362 */ { kind: 'assign', file, line: 271, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 363 */ { kind: 'where', file, line: 274, column: 34, text: 'done' },
-  /* 364 */ { kind: 'where', file, line: 275, column: 28, text: 'not unfencingFailed' },
-  /* 365 */ { kind: 'assign', file, line: 276, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 366 */ { kind: 'where', file, line: 280, column: 28, text: 'from in keys(reports)' },
-  /* 367 */ { kind: 'assign', file, line: 281, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 368 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
-  /* 369 */ { kind: 'where', file, line: 285, column: 42, text: 'theirs == ring' },
-  /* 370 */ { kind: 'if', file, line: 285, column: 63, text: 'fencer == self' },
-  /* 371 */ { kind: 'where', file, line: 288, column: 30, text: 'from in keys(reports)' },
-  /* 372 */ { kind: 'if', file, line: 290, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 373 */ { kind: 'assign', file, line: 292, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 374 */ { kind: 'assign', file, line: 295, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 375 */ { kind: 'where', file, line: 297, column: 42, text: 'theirs == ring' },
-  /* 376 */ { kind: 'where', file, line: 298, column: 35, text: 'theirs == ring' },
-  /* 377 */ { kind: 'where', file, line: 300, column: 40, text: 'theirs == ring' },
-  /* 378 */ { kind: 'assign', file, line: 309, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 379 */ { kind: 'assign', file, line: 310, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 380 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 382 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
-  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 385 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 386 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 388 */ { kind: 'when', file, line: 330, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 389 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 390 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
-  /* 391 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 392 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 89, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 90, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'phase == Acting' },
-  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 97, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 98, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 404 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 410 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
-  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
-  /* 417 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 424 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 44, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 45, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 47, column: 8, text: 'usesTickets or afterHalt' },
-  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 48, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 15, text: 'usesTickets' },
-  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 56, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 90, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 8, text: 'planFailed' },
-  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 42, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 44, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 47, column: 5, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 8, text: 'not config.carriesRoles' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 34, text: 'roles := {}', field: 'roles' },
+  /* 11 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 12 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 77, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 77, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 5, text: 'survived := false', field: 'survived' },
+  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 80, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 18 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 110, column: 8, text: 'doubted != {}' },
+  /* 24 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 10, text: 'n == self' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 12, text: 'n == self' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 163, column: 5, text: 'become Acting', field: 'phase' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 8, text: 'tracksSurvivors()' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 170, column: 10, text: 'n in members' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 9, text: 'asOf[n] := max(append([a.seq for a in absences], seen[n]))', field: 'asOf' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 8, text: 'down != {}' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'awaitingNodes' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 215, column: 8, text: 'quorum()' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 217, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 56 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 28, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 29, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 30, column: 10, text: 'config.awaitsSaves and not members subset companions', reason: 'no newcomer has to be saved' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 31, column: 5, text: 'companions := members', field: 'companions' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 32, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 8, text: 'not reportAwaitsSave' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 48, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 49, column: 8, text: 'not quorumAwaitsSave' },
+  /* 65 */ { kind: 'assign', file, line: 321, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 26, column: 18, text: 'from in keys(reports)' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 48, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 50, column: 14, text: 'from == self' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 50, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 52, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 55, column: 12, text: 'mine != {}' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 73, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 75, column: 8, text: 'not aborted' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 75, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 80, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 81, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 85, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 86, column: 8, text: 'not alive' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'roles := roles - { node }', field: 'roles' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
+  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 112, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 117, column: 8, text: 'node == self' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 117, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 8, text: 'self in nodes' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 97 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 84, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 119, column: 8, text: 'not quorate' },
+  /* 100 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 120, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 121, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 128, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 139, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 140, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 158, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 159, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 168, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 174, column: 17, text: 'n in keys(reports)' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 179, column: 8, text: 'given.hosts != before.hosts' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 180, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 184, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 185, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 31, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 32, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 45, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
+  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 8, text: 'self == min(members)' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 8, text: 'host in remotes' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
+  /* 124 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
+  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 60, column: 8, text: 'isGated' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 60, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 68, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 76, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 77, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 84, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 85, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 89, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 96, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 172 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 8, text: 'ringProtocol >= successorsProtocol' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'deletions != {} and ringProtocol >= deletionProtocol', reason: 'there is nothing to report' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 31, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 32, column: 5, text: 'replica.cluster.cib := withDeletions( replica.cluster.cib, if ringProtocol >= deletionProtocol then deletions else {} )', field: 'replica' },
+  /* 188 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 8, text: 'phase == Acting' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 69, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 70, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 71, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 72, column: 5, text: 'delays := {}', field: 'delays' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 73, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 75, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 76, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 217 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 66, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 68, column: 8, text: 'not armed(urgency)' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 70, column: 8, text: 'not armed(ticketWait)' },
+  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
+  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 67, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and not underWay()' },
+  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 238 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'aborted and not underWay()' },
+  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'aborted' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'due := {}', field: 'due' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 92, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 94, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 243 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'next != []' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 104, column: 10, text: 'size(absent) >= size(members)' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 5, text: 'due := {}', field: 'due' },
+  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 122, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 248 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 133, column: 21, text: 'isFull(h)' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 133, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 250 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 143, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 152, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 258 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 170, column: 11, text: 'unblockedLasting() != {}' },
+  /* 259 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'requests == {}' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'planned == None' },
+  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'plan.begins' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 10, text: 'vacant[ticket]' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'vacant[ticket] and not done' },
+  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'h in remotes' },
+  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'route != None' },
+  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 339, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 301 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 341, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 344, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 363, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 366, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 309 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 372, column: 29, text: 'exposed' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 372, column: 43, text: 'Some(h) == place()' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 312 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 379, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 380, column: 9, text: 'released := true', field: 'released' },
+  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 391, column: 8, text: 'Some(host) == place()' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 396, column: 8, text: 'Some(host) == place()' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 396, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 403, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 319 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 405, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 320 */ { kind: 'assign', file, line: 219, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 321 */ { kind: 'assign', file, line: 220, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 322 */ { kind: 'assign', file, line: 222, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'companions := companions & along', field: 'companions' },
+  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := {}', field: 'members' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 35, column: 5, text: 'members := all', field: 'members' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 8, text: 'not established' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 334 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 8, text: 'self in keys(reports)' },
+  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 226, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 337 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 53, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 54, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 339 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 55, column: 8, text: 'reportAwaitsSave' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 55, column: 55, text: 'quorumAwaitsSave' },
+  /* 341 */ { kind: 'where', file, line: 231, column: 41, text: 'theirs == ring and from in members' },
+  /* 342 */ { kind: 'assign', file, line: 232, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 343 */ { kind: 'if', file, line: 233, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 344 */ { kind: 'if', file, line: 234, column: 12, text: 'members subset keys(reports)' },
+  /* 345 */ { kind: 'where', file, line: 236, column: 44, text: 'theirs == ring' },
+  /* 346 */ { kind: 'assign', file, line: 236, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 347 */ { kind: 'where', file, line: 237, column: 34, text: 'theirs == ring' },
+  /* 348 */ { kind: 'assign', file, line: 237, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 349 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
+  /* 350 */ { kind: 'assign', file, line: 238, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 351 */ { kind: 'where', file, line: 239, column: 43, text: 'theirs == ring' },
+  /* 352 */ { kind: 'assign', file, line: 239, column: 61, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 353 */ { kind: 'where', file, line: 240, column: 35, text: 'theirs == ring' },
+  /* 354 */ { kind: 'where', file, line: 241, column: 40, text: 'theirs == ring' },
+  /* 355 */ { kind: 'assign', file, line: 241, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 356 */ { kind: 'where', file, line: 242, column: 28, text: 'from in keys(reports)' },
+  /* 357 */ { kind: 'assign', file, line: 242, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 358 */ { kind: 'where', file, line: 243, column: 42, text: 'from in keys(reports)' },
+  /* 359 */ { kind: 'assign', file, line: 243, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 360 */ { kind: 'where', file, line: 248, column: 35, text: 'done and from in keys(reports)' },
+  /* 361 */ { kind: 'assign', file, line: 249, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 362 */ { kind: 'if', file, line: 250, column: 12, text: 'from in roleReports and node != from' },
+  /* 363 */ { kind: 'assign', file, line: 251, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 364 */ { kind: 'if', file, line: 253, column: 12, text: 'from == self' },
+  /* 365 */ { kind: 'assign', file, line: 253, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 366 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
+  /* 367 */ { kind: 'where', file, line: 256, column: 42, text: 'theirs == ring' },
+  /* 368 */ { kind: 'if', file, line: 256, column: 63, text: 'fencer == self' },
+  /* 369 */ { kind: 'where', file, line: 259, column: 30, text: 'from in keys(reports)' },
+  /* 370 */ { kind: 'where', file, line: 269, column: 35, text: 'done' },
+  /* 371 */ { kind: 'where', file, line: 270, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 372 */ { kind: 'assign', file, line: 271, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 373 */ { kind: 'where', file, line: 274, column: 34, text: 'done' },
+  /* 374 */ { kind: 'where', file, line: 275, column: 28, text: 'not unfencingFailed' },
+  /* 375 */ { kind: 'assign', file, line: 276, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 376 */ { kind: 'where', file, line: 280, column: 28, text: 'from in keys(reports)' },
+  /* 377 */ { kind: 'assign', file, line: 281, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 378 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
+  /* 379 */ { kind: 'where', file, line: 285, column: 42, text: 'theirs == ring' },
+  /* 380 */ { kind: 'if', file, line: 285, column: 63, text: 'fencer == self' },
+  /* 381 */ { kind: 'where', file, line: 288, column: 30, text: 'from in keys(reports)' },
+  /* 382 */ { kind: 'if', file, line: 290, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 383 */ { kind: 'assign', file, line: 292, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 384 */ { kind: 'assign', file, line: 295, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 385 */ { kind: 'where', file, line: 297, column: 42, text: 'theirs == ring' },
+  /* 386 */ { kind: 'where', file, line: 298, column: 35, text: 'theirs == ring' },
+  /* 387 */ { kind: 'where', file, line: 300, column: 40, text: 'theirs == ring' },
+  /* 388 */ { kind: 'assign', file, line: 309, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 389 */ { kind: 'assign', file, line: 310, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 390 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 392 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 398 */ { kind: 'when', file, line: 330, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 400 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
+  /* 401 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 402 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 89, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 90, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'phase == Acting' },
+  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 97, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 98, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 410 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 412 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 419 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
+  /* 423 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
+  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 432 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 434 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 435 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 437 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 44, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 438 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 45, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 47, column: 8, text: 'usesTickets or afterHalt' },
+  /* 440 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 48, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 15, text: 'usesTickets' },
+  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 56, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 90, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 445 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 8, text: 'planFailed' },
+  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 447 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5230,6 +5332,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     },
     { name: 'companions', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unsavedSighting', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
+    { name: 'quorumAwaitsSave', shape: { kind: 'bool' }, durable: false },
     { name: 'reportAwaitsSave', shape: { kind: 'bool' }, durable: false, phases: ['Waiting'] },
     { name: 'time', shape: { kind: 'option', of: LocalTimeShape }, durable: false },
     { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape }, durable: false },
@@ -5252,6 +5355,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'neverQuorate', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'memory', shape: GateMemoryShape, durable: false, phases: ['Acting'] },
     { name: 'refusals', shape: { kind: 'list', of: RefusedActionShape }, durable: false, phases: ['Acting'] },
+    { name: 'retriesAfterRefusal', shape: { kind: 'int' }, durable: false, phases: ['Acting'] },
     {
       name: 'roles',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },

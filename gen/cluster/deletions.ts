@@ -110,6 +110,22 @@ export function deletionsBetween(before2: Cib, after: Cib, changed: SortedSet<st
   return hasOptions || relatesResources(deletion) ? setOf<Deletion>([deletion]) : emptySet<Deletion>()
 }
 
+/** A change that deletes a successor may rename it. What it creates then has to wait as the successor did. */
+export function withLaterSuccessors(deletions: SortedSet<Deletion>, before2: Cib, after: Cib): SortedSet<Deletion> {
+  if (size(deletions) === 0) {
+    return emptySet<Deletion>()
+  }
+  const old = servicesIn(before2)
+  const now = servicesIn(after)
+  return setOf<Deletion>(
+    deletions.items.map(
+      one => meets(one.created, without(old, now))
+        ? alter(one, { created: union(one.created, without(now, old)) })
+        : one
+    ),
+  )
+}
+
 /** An operation with the defaults that applied to it, since the same change may replace those. */
 export function effectiveOperation(cib: Cib, entry: ResourceEntry, task: string): Operation {
   const context = alter(contextOf(entry), { operation: task, interval: 0 })
@@ -213,8 +229,8 @@ export function excludedBy(cib: Cib, names: SortedSet<string>): SortedSet<string
   let excluded: SortedSet<string> = emptySet<string>()
   for (const constraint of cib.constraints.items) {
     for (const pair of exclusionsOf(constraint).items) {
-      if (meets(primitivesIn(cib, itemAt(pair, 0, '99:28')), names)) {
-        excluded = union(excluded, primitivesIn(cib, itemAt(pair, 1, '100:50')))
+      if (meets(primitivesIn(cib, itemAt(pair, 0, '110:28')), names)) {
+        excluded = union(excluded, primitivesIn(cib, itemAt(pair, 1, '111:50')))
       }
     }
   }
@@ -245,7 +261,7 @@ export function exclusionsOf(constraint: Constraint): List<List<number>> {
 export function primitivesIn(cib: Cib, entry: number): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(e => has(lineage(cib, e), entry)).map(
-      e => itemAt(cib.resources, e, '116:5').name
+      e => itemAt(cib.resources, e, '127:5').name
     ),
   )
 }

@@ -425,6 +425,15 @@ export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
     concat(entry.meta, cib.resourceDefaults).items.some(b => boolValue(b.values, 'promotable', false))
 }
 
+/** No fence agent and no systemd unit can migrate. Pacemaker tries it, and then recovers from the failure. */
+export function withoutImpossibleMigrations(cib: Cib): Cib {
+  const barred = intersect(
+    migratable(cib),
+    setOf<string>(cib.resources.items.filter(r => among<string>(r.class, 'stonith', 'systemd')).map(r => r.name)),
+  )
+  return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
+}
+
 /**
  * A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
  * in doubt therefore count as stops.
@@ -433,18 +442,18 @@ export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
   const names = migratable(cib2)
   for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
-    let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, n, '223:29'))
+    let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, n, '229:29'))
     for (const i2 of indices(own.histories).items.filter(
-      i => has(names, itemAt(own.histories, i, '227:13').name) &&
-        itemAt(own.histories, i, '227:60').outcomes.items.some(o => o.latest)
+      i => has(names, itemAt(own.histories, i, '233:13').name) &&
+        itemAt(own.histories, i, '233:60').outcomes.items.some(o => o.latest)
     )) {
       own = alter(own, {
         histories: replaceAt(
           own.histories,
           i2,
-          alter(itemAt(own.histories, i2, '229:7'), {
+          alter(itemAt(own.histories, i2, '235:7'), {
             outcomes: new List<OpHistoryEntry>(
-              itemAt(own.histories, i2, '233:18').outcomes.items.map(
+              itemAt(own.histories, i2, '239:18').outcomes.items.map(
                 o2 => isActionEntry(o2) &&
                   o2.task === taskMonitor &&
                   o2.status === statusDone &&
@@ -454,11 +463,11 @@ export function withReprobesAsStops(cib: Cib): Cib {
               ),
             ),
           }),
-          '229:7',
+          '235:7',
         ),
       })
       cib2 = alter(cib2, {
-        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '235:39'), own), '235:7'),
+        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '241:39'), own), '241:7'),
       })
     }
   }
@@ -473,7 +482,7 @@ export function withReprobesAsStops(cib: Cib): Cib {
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '245:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '251:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -490,8 +499,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '255:39'), alter(own, { histories })),
-          '255:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '261:39'), alter(own, { histories })),
+          '261:7',
         ),
       })
     }
@@ -546,9 +555,9 @@ export function deadlockedMigrations(transition: Transition): SortedSet<string> 
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '294:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '300:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '292:20').resource ?? 0, '292:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '298:20').resource ?? 0, '298:5').name),
   )
 }
 
@@ -579,15 +588,15 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
 export function routesOf(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), taskMigrateTo, taskMigrateFrom)).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '321:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '327:23').resource ?? 0)] as const
     ),
   )
 }
 
 export function routeOf(work: SchedulerState, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '327:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '328:24').place ?? 0, '328:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '333:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '334:24').place ?? 0, '334:13').name,
   })
 }
 

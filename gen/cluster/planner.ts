@@ -37,6 +37,7 @@ import {
   withSafeMigrations,
   withTargetsPrepared,
   withTargetsStoppedLast,
+  withoutImpossibleMigrations,
   withoutOldRoutes,
   withoutPromotableMigrations,
 } from '../cluster/migration.ts'
@@ -94,6 +95,7 @@ import {
 } from '../cluster/ticket-loss.ts'
 import {
   deadManProtocol,
+  deviceMoveProtocol,
   gateProtocol,
   protocolVersion,
   rivalsProtocol,
@@ -443,9 +445,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '213:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '214:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '214:37'), history), '214:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '215:37'), history), '215:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -453,6 +455,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   }
   cib2 = withNewcomersBanned(cib2, input2.cluster.hosts, input2.memory)
   cib2 = withoutPromotableMigrations(cib2)
+  if (input2.protocol >= deviceMoveProtocol) {
+    cib2 = withoutImpossibleMigrations(cib2)
+  }
   cib2 = withReprobesAsStops(cib2)
   cib2 = withPromotionsPaused(cib2, input2.cluster.hosts, input2.pausedPromotions)
   return cib2

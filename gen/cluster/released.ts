@@ -1,9 +1,11 @@
 // Written by `npm run gen` from spec/cluster/released.mu. Do not edit.
 
 import type { List, SortedMap } from '../../src/core/value.ts'
+import { hasAgent } from '../cluster/agent-calls.ts'
+import type { Job } from '../cluster/outcomes.ts'
 import { type Step, withoutUnsafeRecoveries } from '../cluster/steps.ts'
 import type { OpHistoryEntry } from '../policy/cib.ts'
-import { statusPending, taskMonitor, taskStop } from '../policy/ocf.ts'
+import { statusPending, taskDemote, taskMonitor, taskNotify, taskStop } from '../policy/ocf.ts'
 import type { SchedulerState } from '../policy/state.ts'
 
 /**
@@ -59,4 +61,12 @@ export function withoutDoubtfulStarts(
 export function isPrecaution(outcomes: List<OpHistoryEntry>): boolean {
   return outcomes.items.some(o => o.latest && o.task === taskMonitor && o.interval === 0) &&
     outcomes.items.some(o2 => o2.task === taskStop && o2.status === statusPending)
+}
+
+/**
+ * Whether a job is a stop, or needs an agent that is no longer configured. `addressesActiveInstance` has replaced it.
+ */
+export function usesRecordedCall(job: Job, class2: string, provider: string, type2: string): boolean {
+  return job.task === taskStop ||
+    (job.task === taskDemote || job.task === taskNotify) && !hasAgent(job, class2, provider, type2)
 }

@@ -915,7 +915,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
     119,
-    state.description === null && state.home === null && size(state.loaded) !== 0 && revision(x).ring.seq > 0,
+    state.description === null &&
+      state.home === null &&
+      state.commitState === null &&
+      size(state.loaded) !== 0 &&
+      revision(x).ring.seq > 0,
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
@@ -2474,7 +2478,7 @@ const sitesOfReplicator: readonly Site[] = [
   /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
   /* 117 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
   /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and loaded != [] and revision().ring.seq > 0' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
   /* 120 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
   /* 121 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
   /* 122 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },

@@ -79,7 +79,7 @@ const Foreign$ = maker<Foreign>('version')
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
 /** Increment this whenever the messages or the decisions derived from them change. */
-export const protocolVersion: number = 10
+export const protocolVersion: number = 11
 
 /**
  * The version of the oldest release from which a rolling upgrade works. A ring with an older member does nothing.
@@ -139,6 +139,14 @@ export const ticketMembersProtocol: number = 10
 
 /** From this version on, a planned probe whose result drops the history aborts the transition. */
 export const repeatedProbeProtocol: number = 10
+
+/**
+ * From this version on, a fence device or a systemd unit moves by stop and start, whatever `allow-migrate` says.
+ */
+export const deviceMoveProtocol: number = 11
+
+/** From this version on, a resource that is renamed twice waits for the stop under its first name. */
+export const successorsProtocol: number = 11
 
 /** The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number. */
 export const generation: number = 4
@@ -269,16 +277,16 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 98, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 99, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 75, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 76, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 84, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 88, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 88, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 89, column: 40, text: 'group == unversionedGroup' },
-  /* 8 */ { kind: 'when', file, line: 94, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
-  /* 9 */ { kind: 'when', file, line: 94, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 0 */ { kind: 'when', file, line: 102, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 103, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 79, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 80, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 88, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 92, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 92, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 93, column: 40, text: 'group == unversionedGroup' },
+  /* 8 */ { kind: 'when', file, line: 98, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 9 */ { kind: 'when', file, line: 98, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {

@@ -25,14 +25,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { mayRun, runs, showsFailure } from '../cluster/history-entries.ts'
-import {
-  type AgentResult,
-  type Job,
-  type NodeHistory,
-  emptyHistory,
-  nodeHistoryOf,
-  withFailuresCleared,
-} from '../cluster/outcomes.ts'
+import { type AgentResult, type Job, type NodeHistory, emptyHistory, withFailuresCleared } from '../cluster/outcomes.ts'
 import { asFenced, asLost, asOnline } from '../cluster/peers.ts'
 import type { Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry, Promotion } from '../policy/cib.ts'
 import {
@@ -690,10 +683,16 @@ export function expiringResources(cluster: ClusterState, survey: Survey): Sorted
 export function cleanUpResources(cluster: ClusterState, names: SortedSet<string>): ClusterState {
   let cluster2: ClusterState = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    for (const name2 of intersect(
-      names,
-      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '343:32')).failures.items.map(f => f.name)),
-    ).items) {
+    const own = historyAt(cluster2, h)
+    const failed = union(
+      setOf<string>(own.failures.items.map(f => f.name)),
+      setOf<string>(
+        own.histories.items.filter(one => one.outcomes.items.some(o => o.latest && showsFailure(o))).map(
+          one => one.name
+        ),
+      ),
+    )
+    for (const name2 of intersect(names, failed).items) {
       cluster2 = storeHistory(cluster2, h, asProbedAgain(withFailuresCleared(historyAt(cluster2, h), name2), name2))
     }
   }

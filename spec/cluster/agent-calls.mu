@@ -57,11 +57,9 @@ fn repeatsAsRecorded(job: Job, status: int, code: int): bool = isAdoptingProbe(j
 /// The probe by which the next incarnation looks for the job's resource.
 fn inheritedProbe(job: Job): Job = job with { task: taskMonitor, expected: exitNotRunning }
 
-/// Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
-/// demote and stop the resource.
-fn usesRecordedCall(job: Job, class: text, provider: text, type: text): bool =
-  job.task == taskStop
-    or (job.task == taskDemote or job.task == taskNotify) and not hasAgent(job, class, provider, type)
+/// Whether a job runs with the agent and parameters of the recorded call. Only those reach the active instance: the CIB may have others
+/// by now, or none if the resource is deleted.
+fn addressesActiveInstance(job: Job): bool = job.task in { taskStop, taskDemote, taskNotify }
 
 /// Whether a job has the agent of a recorded call. Only then can their parameters be compared.
 fn hasAgent(job: Job, class: text, provider: text, type: text): bool =

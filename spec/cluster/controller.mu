@@ -230,7 +230,7 @@ machine Controller {
     match msg {
       StateReport(theirs, report) where theirs == ring and from in members => {
         reports[from] := report
-        if from == self and report.quorate != quorate { emit Announce(msg: HasQuorum(quorate)) }
+        if from == self and report.quorate != quorate { announceQuorum() }
         if members subset keys(reports) { buildStatus() }
       }
       CarriedOver(theirs, carryover) where theirs == ring => carried[from] := carryover

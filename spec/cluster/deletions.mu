@@ -43,6 +43,17 @@ fn deletionsBetween(before: Cib, after: Cib, changed: set<text>): set<Deletion> 
   return if hasOptions or relatesResources(deletion) then { deletion } else {}
 }
 
+/// A change that deletes a successor may rename it. What it creates then has to wait as the successor did.
+fn withLaterSuccessors(deletions: set<Deletion>, before: Cib, after: Cib): set<Deletion> {
+  if deletions == {} { return {} }
+  let old = servicesIn(before)
+  let now = servicesIn(after)
+  return {
+    if one.created meets old - now then one with { created: one.created + (now - old) } else one
+    for one in deletions
+  }
+}
+
 /// An operation with the defaults that applied to it, since the same change may replace those.
 fn effectiveOperation(cib: Cib, entry: ResourceEntry, task: text): Operation {
   let context = contextOf(entry) with { operation: task, interval: 0 }

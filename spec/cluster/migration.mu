@@ -215,6 +215,12 @@ fn withoutPromotableMigrations(cib: Cib): Cib {
 fn isPromotableClone(cib: Cib, entry: ResourceEntry): bool =
   entry.variant == Clone and exists b in entry.meta + cib.resourceDefaults: boolValue(b.values, "promotable", false)
 
+/// No fence agent and no systemd unit can migrate. Pacemaker tries it, and then recovers from the failure.
+fn withoutImpossibleMigrations(cib: Cib): Cib {
+  let barred = migratable(cib) & { r.name for r in cib.resources where r.class in { "stonith", "systemd" } }
+  return if barred == {} then cib else withoutMigrationOf(cib, barred)
+}
+
 /// A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
 /// in doubt therefore count as stops.
 fn withReprobesAsStops(inout cib: Cib) {

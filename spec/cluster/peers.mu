@@ -1,8 +1,8 @@
 /// The state of each node in the status section, and in particular whether an absent node may still have active resources.
 ///
 /// A node is *clean* if it shut down or was fenced. Members keep this knowledge only in memory, so a starting cluster fences the nodes
-/// that it has not seen. On disk they store only the last ring on which each node was seen. That record invalidates any older belief
-/// that the node is clean.
+/// that it has not seen. On disk they store only the last ring on which each node was seen with a new daemon, or able to start
+/// resources (see `cluster/controller/sightings`). That record invalidates any older belief that the node is clean.
 
 use cluster/outcomes: NodeHistory, mayRun, nodeHistoryOf
 use policy/cib: History, NodeEntry, NodeStateEntry

@@ -13,8 +13,8 @@ use cluster/gate/memory: GateMemory, emptyMemory
 use cluster/gate/roles: RoleTable
 use cluster/messages: Cluster, booleanValue
 use cluster/migration: endsBrokenMigration, endsDanglingMigration, scheduleWithoutDeadlock, withReprobes,
-  withReprobesAsStops, withSafeMigrations, withTargetsPrepared, withTargetsStoppedLast, withoutOldRoutes,
-  withoutPromotableMigrations
+  withReprobesAsStops, withSafeMigrations, withTargetsPrepared, withTargetsStoppedLast, withoutImpossibleMigrations,
+  withoutOldRoutes, withoutPromotableMigrations
 use cluster/recheck: overdueClearings
 use cluster/outcomes: nodeHistoryOf, withTransientValue
 use cluster/peers: withNodeHistory
@@ -33,7 +33,8 @@ use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fences
   probedResource, promotingAfterDemotions, promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
-use cluster/versions: deadManProtocol, gateProtocol, protocolVersion, rivalsProtocol, rolesProtocol, unfencingProtocol
+use cluster/versions: deadManProtocol, deviceMoveProtocol, gateProtocol, protocolVersion, rivalsProtocol, rolesProtocol,
+  unfencingProtocol
 
 /// - `cluster`: the replica, with the transient attributes.
 /// - `earlier`: the unfinished steps of the aborted transition.
@@ -218,6 +219,8 @@ fn schedulerInput(inout cib: Cib, input: PlanInput) {
   withNewcomersBanned(cib, input.cluster.hosts, input.memory)
   // A promotable instance moves by stop and start.
   cib := withoutPromotableMigrations(cib)
+  // So do fence devices and systemd units.
+  if input.protocol >= deviceMoveProtocol { cib := withoutImpossibleMigrations(cib) }
   // The probes that `secureMigrations` adds do not end the effects of a failure.
   withReprobesAsStops(cib)
   // An instance whose promotion keeps failing has to pause.

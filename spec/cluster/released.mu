@@ -1,6 +1,8 @@
 /// Released names of the library that Muster itself does not use. spec/aliases.txt offers them in their former modules.
 
-use policy/ocf: statusPending, taskMonitor, taskStop
+use policy/ocf: statusPending, taskDemote, taskMonitor, taskNotify, taskStop
+use cluster/agent-calls: hasAgent
+use cluster/outcomes: Job
 use cluster/steps: Step, withoutUnsafeRecoveries
 use policy/cib: OpHistoryEntry
 use policy/state: SchedulerState
@@ -31,3 +33,8 @@ fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState, demoting: 
 fn isPrecaution(outcomes: list<OpHistoryEntry>): bool =
   (exists o in outcomes: o.isLastFailure and o.task == taskMonitor and o.interval == 0)
     and exists o in outcomes: o.task == taskStop and o.status == statusPending
+
+/// Whether a job is a stop, or needs an agent that is no longer configured. `addressesActiveInstance` has replaced it.
+fn usesRecordedCall(job: Job, class: text, provider: text, type: text): bool =
+  job.task == taskStop
+    or (job.task == taskDemote or job.task == taskNotify) and not hasAgent(job, class, provider, type)

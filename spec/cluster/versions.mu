@@ -13,7 +13,7 @@ use totem/types: Deliver, Multicast, Regular, SyncDone
 use cluster/messages: Announced
 
 /// Increment this whenever the messages or the decisions derived from them change.
-const protocolVersion: int = 10
+const protocolVersion: int = 11
 /// The version of the oldest release from which a rolling upgrade works. A ring with an older member does nothing.
 const oldestProtocol: int = 8
 /// From this version on, activations pass the gate, members compare their plans, and a node pauses after failed promotions.
@@ -48,6 +48,10 @@ const rivalsProtocol: int = 10
 const ticketMembersProtocol: int = 10
 /// From this version on, a planned probe whose result drops the history aborts the transition.
 const repeatedProbeProtocol: int = 10
+/// From this version on, a fence device or a systemd unit moves by stop and start, whatever `allow-migrate` says.
+const deviceMoveProtocol: int = 11
+/// From this version on, a resource that is renamed twice waits for the stop under its first name.
+const successorsProtocol: int = 11
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

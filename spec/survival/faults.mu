@@ -337,11 +337,13 @@ fn expiringResources(cluster: ClusterState, survey: Survey): set<text> =
 /// Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
 fn cleanUpResources(inout cluster: ClusterState, names: set<text>) {
   for h in indices(cluster.cib.nodes) {
+    let own = historyAt(cluster, h)
+    // A probe that finds no agent leaves a failure without a fail count.
+    let failed =
+      { f.name for f in own.failures }
+        + { one.name for one in own.histories where exists o in one.entries: o.isLastFailure and showsFailure(o) }
     for name in names
-      & {
-        f.name
-        for f in nodeHistoryOf(cluster.cib.nodes[h]).failures
-      } {
+      & failed {
       storeHistory(cluster, h, asProbedAgain(withFailuresCleared(historyAt(cluster, h), name), name))
     }
   }

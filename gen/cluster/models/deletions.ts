@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, Site } from '../../../src/core/machine.ts'
-import { alter, concat, emptySet, has, size, union, without } from '../../../src/core/ops.ts'
+import { alter, among, concat, drop, emptySet, has, size, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -15,12 +15,14 @@ import {
   ignoring,
   takeStep,
 } from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
   type AgentExited,
   AgentExitedShape,
   type Cluster,
+  type ClusterRequest,
   type CompareParameters,
   CompareParametersShape,
   type Inherited,
@@ -29,6 +31,8 @@ import {
   ParametersComparedShape,
   type RunAgent,
   RunAgentShape,
+  type SubmitRequest,
+  SubmitRequestShape,
   type TicketStopped,
   TicketStoppedShape,
 } from '../../cluster/messages.ts'
@@ -46,12 +50,18 @@ import type { NameValueSet, Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/deletions.mu'
 const { itemAt, range } = partialOps(file)
 
+export type Rename = Rec & { readonly kind: 'Rename' }
+
+export const RenameShape: RecordShape = { kind: 'record', name: 'Rename', tag: true, fields: [] }
+
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const takes$ = maker<Takes>('kind', 'job')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
+const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 
 export const stopTimeout: number = 300000
 
@@ -61,16 +71,16 @@ export const stopTimeout: number = 300000
 export function grouped(count: number, names: List<string>): Cluster {
   const cluster = withOption(sized(count), 'stonith-enabled', false)
   const values = mapOf<string, Value>([['timeout', value('', null, stopTimeout)]])
-  const member = alter(itemAt(cluster.cib.resources, 0, '25:16'), {
+  const member = alter(itemAt(cluster.cib.resources, 0, '26:16'), {
     parent: 0,
     operations: List.of<Operation>(
       Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<NameValueSet>() }),
     ),
   })
-  const group = alter(itemAt(cluster.cib.resources, 0, '29:15'), {
+  const group = alter(itemAt(cluster.cib.resources, 0, '30:15'), {
     name: 'site',
     sort: 'Group',
-    members: range(1, size(names), '29:86'),
+    members: range(1, size(names), '30:86'),
   })
   const resources = size(names) === 0
     ? List.of<ResourceEntry>()
@@ -101,7 +111,7 @@ type Takes = Rec & { readonly kind: 'takes'; readonly job: Job }
 const takes = (job: Job): Takes => takes$({ kind: 'takes', job })
 
 /** The state before `start`. */
-function fresh(): ServicesState {
+function freshOfServices(): ServicesState {
   return {
     active: emptySet<string>(),
     started: emptySet<string>(),
@@ -113,7 +123,7 @@ function fresh(): ServicesState {
 }
 
 /** A state to write to. */
-function copy(state: ServicesState): Open<ServicesState> {
+function copyOfServices(state: ServicesState): Open<ServicesState> {
   return {
     active: state.active,
     started: state.started,
@@ -125,7 +135,7 @@ function copy(state: ServicesState): Open<ServicesState> {
 }
 
 /** Which handler takes an input of this name, or why none does. */
-function react(name: string): Reaction<ServicesWork> {
+function reactOfServices(name: string): Reaction<ServicesWork> {
   return match<string, Reaction<ServicesWork>>(name)
     .with('start', () => x => onStart(x))
     .with('Run', () => (x, { body }) => onRunAgent(x, body as RunAgent))
@@ -184,10 +194,10 @@ function report(x: ServicesWork, job: Job, code: number): void {
 }
 
 function serviceOf(job: Job): string {
-  return job.name === 'mount' ? 'files' : job.name
+  return among<string>(job.name, 'mount', 'volume') ? 'files' : job.name
 }
 
-const settings: Settings<ServicesConfig> = {
+const settingsOfServices: Settings<ServicesConfig> = {
   fields: [
     { name: 'stuck', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
   ],
@@ -197,21 +207,21 @@ const settings: Settings<ServicesConfig> = {
   requires: [],
 }
 
-const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 55, column: 8, text: 'started != {}' },
-  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
-  /* 2 */ { kind: 'if', file, line: 64, column: 8, text: 'job.task == taskMonitor' },
-  /* 3 */ { kind: 'if', file, line: 69, column: 8, text: 'job.task == taskStart' },
-  /* 4 */ { kind: 'assign', file, line: 70, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 71, column: 7, text: 'started := started + { job.name }', field: 'started' },
-  /* 6 */ { kind: 'if', file, line: 72, column: 15, text: 'not fails' },
-  /* 7 */ { kind: 'assign', file, line: 73, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 74, column: 7, text: 'started := started - { job.name }', field: 'started' },
-  /* 9 */ { kind: 'assign', file, line: 75, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
-  /* 10 */ { kind: 'assign', file, line: 80, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
+const sitesOfServices: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 56, column: 8, text: 'started != {}' },
+  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
+  /* 2 */ { kind: 'if', file, line: 65, column: 8, text: 'job.task == taskMonitor' },
+  /* 3 */ { kind: 'if', file, line: 70, column: 8, text: 'job.task == taskStart' },
+  /* 4 */ { kind: 'assign', file, line: 71, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 72, column: 7, text: 'started := started + { job.name }', field: 'started' },
+  /* 6 */ { kind: 'if', file, line: 73, column: 15, text: 'not fails' },
+  /* 7 */ { kind: 'assign', file, line: 74, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 75, column: 7, text: 'started := started - { job.name }', field: 'started' },
+  /* 9 */ { kind: 'assign', file, line: 76, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
+  /* 10 */ { kind: 'assign', file, line: 81, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
 ]
 
-const rules: Rules<ServicesConfig, ServicesState> = {
+const rulesOfServices: Rules<ServicesConfig, ServicesState> = {
   state: [
     { name: 'active', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
     { name: 'started', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
@@ -219,13 +229,13 @@ const rules: Rules<ServicesConfig, ServicesState> = {
     { name: 'wasHurried', shape: { kind: 'bool' }, durable: false },
     { name: 'wasReleasedEarly', shape: { kind: 'bool' }, durable: false },
   ],
-  fresh,
-  react,
+  fresh: freshOfServices,
+  react: reactOfServices,
   draft: (before, write) => produce<ServicesState, Open<ServicesState>>(before, write),
 }
 
 /**
- * The agents of a web server and its file system, which has the name `files` or `mount`. Any other name is an address.
+ * The agents of a web server and its file system, which has the name `files`, `mount` or `volume`. Any other name is an address.
  */
 export const Services: Machine<ServicesConfig, ServicesState, {
   hears: RunAgent | CompareParameters | TicketStopped,
@@ -236,18 +246,107 @@ export const Services: Machine<ServicesConfig, ServicesState, {
   name: 'Services',
   module: 'cluster/models/deletions',
   hash: $hashes['cluster/models/deletions.Services'],
-  config: settings.fields,
+  config: settingsOfServices.fields,
   phases: [],
-  state: rules.state,
+  state: rulesOfServices.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
   hears: [RunAgentShape, CompareParametersShape, TicketStoppedShape],
   sends: [],
   emits: [AgentExitedShape, InheritedShape, ParametersComparedShape],
-  sites,
-  rules,
-  configure: (self, given) => configure(settings, self, given),
-  initial: (context, kept) => firstState(rules, context, kept),
-  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
-  quick: quickStep(rules, copy),
+  sites: sitesOfServices,
+  rules: rulesOfServices,
+  configure: (self, given) => configure(settingsOfServices, self, given),
+  initial: (context, kept) => firstState(rulesOfServices, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfServices, context, state, input, watch),
+  quick: quickStep(rulesOfServices, copyOfServices),
+}
+
+export interface RenamerConfig {}
+
+export interface RenamerState {
+  readonly names: List<string>
+  readonly armed: SortedSet<Named>
+}
+
+type RenamerGiven = Given<RenamerConfig>
+type RenamerReading = Reading<RenamerConfig, RenamerState>
+type RenamerWork = Work<RenamerConfig, RenamerState>
+
+/** The state before `start`. */
+function freshOfRenamer(): RenamerState {
+  return {
+    names: List.of<string>('mount', 'volume'),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRenamer(state: RenamerState): Open<RenamerState> {
+  return {
+    names: state.names,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRenamer(name: string): Reaction<RenamerWork> {
+  return match<string, Reaction<RenamerWork>>(name)
+    .with('start', () => () => {})
+    .with('Rename', () => x => onRename(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+function onRename(x: RenamerWork): void {
+  const { state } = x
+  x.emit(SubmitRequest$({
+    kind: 'Ask',
+    id: 0,
+    order: Configure$({
+      kind: 'Configure',
+      cluster: grouped(1, List.of<string>(itemAt(state.names, 0, '164:69'), 'web')),
+      changed: emptySet<string>(),
+    }),
+  }))
+  state.names = x.wrote(0, drop(state.names, 1))
+}
+
+const settingsOfRenamer: Settings<RenamerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfRenamer: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 165, column: 5, text: 'names := drop(names, 1)', field: 'names' },
+]
+
+const rulesOfRenamer: Rules<RenamerConfig, RenamerState> = {
+  state: [
+    { name: 'names', shape: { kind: 'list', of: { kind: 'text' } }, durable: false },
+  ],
+  fresh: freshOfRenamer,
+  react: reactOfRenamer,
+  draft: (before, write) => produce<RenamerState, Open<RenamerState>>(before, write),
+}
+
+export const Renamer: Machine<RenamerConfig, RenamerState, { hears: Rename, emits: SubmitRequest, messages: never }> = {
+  kind: 'machine',
+  name: 'Renamer',
+  module: 'cluster/models/deletions',
+  hash: $hashes['cluster/models/deletions.Renamer'],
+  config: settingsOfRenamer.fields,
+  phases: [],
+  state: rulesOfRenamer.state,
+  timers: [],
+  receives: [],
+  hears: [RenameShape],
+  sends: [],
+  emits: [SubmitRequestShape],
+  sites: sitesOfRenamer,
+  rules: rulesOfRenamer,
+  configure: (self, given) => configure(settingsOfRenamer, self, given),
+  initial: (context, kept) => firstState(rulesOfRenamer, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRenamer, context, state, input, watch),
+  quick: quickStep(rulesOfRenamer, copyOfRenamer),
 }

@@ -18,7 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import { activeRecordAfter, usesRecordedCall } from '../../cluster/agent-calls.ts'
+import { activeRecordAfter, addressesActiveInstance } from '../../cluster/agent-calls.ts'
 import {
   type AgentExited,
   AgentExitedShape,
@@ -524,7 +524,7 @@ function onRunAgent(x: GuestAgentWork, { job }: RunAgent): void {
     }))
     return
   }
-  const asRecorded = state.reprobing || usesRecordedCall(job, job.class, job.provider, job.type)
+  const asRecorded = state.reprobing || addressesActiveInstance(job)
   const definition: string = asRecorded ? state.recorded ?? state.planned : state.planned
   const t = job.task
   matched: {

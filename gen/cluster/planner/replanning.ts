@@ -54,6 +54,9 @@ export const monitorCancelled: Replan = ReplanAfterActions$({
   reason: 'an action has cancelled a monitor that the graph takes for running',
 })
 
+/** How often a refusal causes another plan before the cluster waits for an event. */
+export const maxRetriesAfterRefusal: number = 5
+
 /** For a step that begins. `history` is that of its node until then. */
 export function replansAtStep(command: StepCommand, history: NodeHistory): List<Replan> {
   if (command.kind === 'Forgives') {
@@ -127,9 +130,13 @@ export function replansAtDroppedHistory(job: Job, history: NodeHistory, protocol
     : List.of<Replan>()
 }
 
-/** For an action that the gate refuses. Without other steps, the next plan would be the same. */
-export function replansAtRefusal(left: SortedMap<number, Step>): List<Replan> {
-  return left.values.some(s => !same(s.deed, PseudoAction$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)
+/**
+ * For an action that the gate refuses. Without other steps, the next plan would be the same. It may also be the same with them, so
+ * the `retries` in a row are limited.
+ */
+export function replansAtRefusal(left: SortedMap<number, Step>, retries: number = 0): List<Replan> {
+  return retries < maxRetriesAfterRefusal &&
+    left.values.some(s => !same(s.deed, PseudoAction$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)
     ? List.of<Replan>(
         ReplanAfterPause$({
           kind: 'ReplanAfterPause',

@@ -8,7 +8,7 @@ use cluster/gate/memory: GateMemory, emptyMemory, rememberOperation
 use cluster/messages: Announce, nodesBeingRebooted, withTransientAttributes
 use cluster/migration: Route
 use cluster/outcomes: Job
-use cluster/planner/replanning: replansAtRefusal
+use cluster/planner/replanning: maxRetriesAfterRefusal, replansAtRefusal
 use cluster/progress: indexOf
 use cluster/steps: withSuccessors
 use cluster/versions: gateProtocol, rolesProtocol
@@ -26,6 +26,8 @@ part of Controller {
     memory: GateMemory = emptyMemory
     /// The steps of the current transition that the gate has refused.
     refusals: list<RefusedAction> = []
+    /// How many transitions with a refusal have directly preceded this one.
+    retriesAfterRefusal: int = 0
   }
 
   fn nodeAt(host: int): Node = min({ n for n, h in replica.cluster.hosts where h == host })
@@ -73,7 +75,14 @@ part of Controller {
     refusals := append(refusals, action)
     steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }
     index := indexOf(steps)
-    arrange(replansAtRefusal(steps))
+    arrange(replansAtRefusal(steps, retriesAfterRefusal))
+  }
+
+  /// At the beginning of a transition. After the last retry, only an event can have caused it, and the count begins again.
+  routine forgetRefusals() {
+    let isRetry = refusals != [] and retriesAfterRefusal < maxRetriesAfterRefusal
+    retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0
+    refusals := []
   }
 
   routine reportIfNeverQuorate() {

@@ -4,9 +4,9 @@
 /// merge their records on a new ring. A ring before `deletionProtocol` plans without them.
 
 use policy/cib: Cib, Deletion
-use cluster/deletions: deletionsBetween, stillDeleted, unfinished, withDeletions
+use cluster/deletions: deletionsBetween, stillDeleted, unfinished, withDeletions, withLaterSuccessors
 use cluster/messages: Announce
-use cluster/versions: deletionProtocol
+use cluster/versions: deletionProtocol, successorsProtocol
 
 part of Controller {
   durable {
@@ -14,6 +14,9 @@ part of Controller {
   }
 
   routine recordDeletions(before: Cib, changed: set<text>) {
+    if ringProtocol >= successorsProtocol {
+      deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)
+    }
     deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)
     shareDeletions()
   }

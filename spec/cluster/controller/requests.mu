@@ -115,6 +115,8 @@ part of Controller {
     let before = replica.cluster.cib
     let changed = edited + datedParameters(before) + datedParameters(cluster.cib)
     configure(cluster, changed)
+    // The new configuration may ignore quorum.
+    if not quorate { recordMembers() }
     when phase == Acting else "the configuration changes only while the controller acts"
     roles := roles & (keys(cluster.hosts) + members)
     // A member may have entered the CIB, and `on-fail` may have changed.

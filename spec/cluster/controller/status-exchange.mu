@@ -38,6 +38,7 @@ part of Controller {
   routine suspend() {
     become Waiting
     reportAwaitsSave := false
+    quorumAwaitsSave := false
     reports := {}
     doubts := {}
     carried := {}
@@ -80,7 +81,6 @@ part of Controller {
       resetUnproven := false
     }
     if since == 0 and size(members) > 1 { since := ring.seq }
-    recordMembers()
     for n, h in cluster.hosts & fenced {
       replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
     }
@@ -89,16 +89,17 @@ part of Controller {
     let cib = replica.cluster.cib
     let returned = { n for n, h in cluster.hosts & members where isClean(cib.nodes[h]) and tracksSurvivors() }
     let absences = {
-      n: absenceOf(cib.nodes[h], get(asOf, n) ?? 0)
+      n: absenceOf(cib.nodes[h], dateOfAbsence(n, isClean(cib.nodes[h])))
       for n, h in cluster.hosts - (members - returned)
       where cib.nodes[h].nodeState != None
     }
+    // A node that the CIB lacks never fences itself for lost quorum. If it passed `panics` on, each node that returns would do so.
     let mine = MemberStatus(
       quorate: quorate,
       fresh: fresh,
       departed: released,
       since: since,
-      panics: cib.panics,
+      panics: cib.panics and place() != None,
       now: cib.now,
       own: own,
       rebooting: rebooting,
@@ -114,6 +115,10 @@ part of Controller {
     reportIfUnableToPlan()
     emit Announce(msg: StateReport(ring, report: mine))
   }
+
+  /// That a node was lost is news only as far as it may have started something. It must not outdate a fencing by another partition.
+  fn dateOfAbsence(node: Node, clean: bool): int =
+    if clean then get(asOf, node) ?? 0 else min(get(asOf, node) ?? 0, get(seen, node) ?? 0)
 
   /// `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
   /// probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
@@ -150,7 +155,7 @@ part of Controller {
   on QuorumChanged(quorate: now) {
     when now != quorate else "the value is unchanged"
     quorate := now
-    if self in keys(reports) { emit Announce(msg: HasQuorum(now)) }
+    if self in keys(reports) { announceQuorum() }
   }
 
   /// Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
@@ -158,22 +163,22 @@ part of Controller {
     become Acting
     if tracksSurvivors() { admitSurvivors() }
     var cib = replica.cluster.cib
+    // A new daemon outdates what was known of the previous one, also on a ring without quorum.
+    seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }
+    asOf := seen + { n: ring.seq for n in members }
     for n, h in replica.cluster.hosts {
       if n in members {
         let node = asOnline(cib.nodes[h], reports[n].own)
         cib.nodes[h] := if reports[n].departed then asShutDown(node) else node
       } else {
         seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])
-        cib.nodes[h] := fromAbsences(
-          cib.nodes[h],
-          [r.absences[n] for _, r in reports where n in keys(r.absences)],
-          seen[n]
-        )
+        let absences = [r.absences[n] for _, r in reports where n in keys(r.absences)]
+        asOf[n] := max(append([a.seq for a in absences], seen[n]))
+        cib.nodes[h] := fromAbsences(cib.nodes[h], absences, seen[n])
       }
     }
     let down = { n for n, h in replica.cluster.hosts - members where isClean(cib.nodes[h]) }
     if down != {} { emit NodesDown(nodes: down) }
-    asOf := seen
     doubted := doubts
     rememberDoubts(memory, cib, doubts, members)
     doubts := {}

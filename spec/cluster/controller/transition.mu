@@ -242,7 +242,7 @@ part of Controller {
     followsFallback := isFallback
     aborted := false
     restarting := {}
-    refusals := []
+    forgetRefusals()
     steps := planned
     index := indexOf(steps)
     due := keys(steps)

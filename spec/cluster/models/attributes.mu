@@ -101,7 +101,7 @@ model ScoreRestart of AttributeRules {
     operator Kill at members <= 1
   }
   sometimes promotes: exists n in members: n.Trials.promoted
-  expect holds, distinct 26_665
+  expect holds, distinct 26_584
 }
 
 /// The ring forms again while the agents start and set their scores. No agent waits for it, and no transition misses a score.
@@ -154,7 +154,7 @@ model ScoreFenced {
   always voided:
     forall n in strong:
       1 in n.fencedOnce and n.Controller.phase == Acting implies 1 not in keys(n.Controller.attributes)
-  expect holds, distinct 3_349
+  expect holds, distinct 3_309
 }
 
 /// A dampened value reaches the scheduler even if the ring changes meanwhile, and a private one never does.

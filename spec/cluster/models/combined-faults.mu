@@ -65,7 +65,7 @@ model PairFaults of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
   assume within rings
-  expect holds, distinct 87_733
+  expect holds, distinct 88_218
 }
 
 /// A pair undergoes any three of them.
@@ -120,7 +120,7 @@ model PairReforms of PairFaults {
     faults <= 3
   }
   always eventually recovers: true
-  expect holds, distinct 114_433
+  expect holds, distinct 114_445
 }
 
 /// A daemon that restarts forms a ring of its own before it finds its peer.
@@ -221,7 +221,7 @@ model PairRejoins of ClusterGuarantees {
         and b.replica.cluster.cib.nodes[b.replica.cluster.hosts[a.id]].nodeState != None
         and b.served
         and not b.released
-  expect holds, distinct 14_050
+  expect holds, distinct 14_735
 }
 
 // ---------------------------------------------------------------- fencing and agents

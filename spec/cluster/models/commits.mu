@@ -28,7 +28,7 @@ model AbandonedChange of ClusterGuarantees {
   }
   monitors ChangesKept, NoRevival
   sometimes abandoned: 1.withAbandonedChanges == { 1 }
-  expect holds, distinct 137_535
+  expect holds, distinct 135_509
 }
 
 /// Two daemons are killed during a change or after it, and have to learn from their disks which revision was used.
@@ -40,7 +40,7 @@ model AbandonedAtRestart of AbandonedChange {
     operator Mend at room <= 0
     operator Kill at members <= 2
   }
-  expect holds, distinct 15_792
+  expect holds, distinct 15_698
 }
 
 /// A change is acknowledged without node 3. Node 2 then loses its disk, and uses the earlier CIB with node 3 until node 1 is back.
@@ -54,7 +54,7 @@ model CommittedOnOneDisk of AbandonedAtRestart {
   monitors ChangesKept
   sometimes abandoned: true
   sometimes missed: Replace in 1.acknowledged and not 1.up and 3.writable and 3.revision.epoch == 0
-  expect holds, distinct 14_065
+  expect holds, distinct 13_420
 }
 
 /// One node of a pair has a change acknowledged while the ring splits, and the other is quorate without it.

@@ -8,7 +8,8 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, RunAgent, TicketStopped
+use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, RunAgent, SubmitRequest,
+  TicketStopped
 use cluster/outcomes: AgentResult, Job
 use cluster/properties: ChangesKept
 use cluster/replication: Replicator
@@ -31,7 +32,7 @@ fn grouped(count: int, names: list<text>): Cluster {
   return cluster with { cib: cluster.cib with { resources: resources } }
 }
 
-/// The agents of a web server and its file system, which has the name `files` or `mount`. Any other name is an address.
+/// The agents of a web server and its file system, which has the name `files`, `mount` or `volume`. Any other name is an address.
 machine Services {
   config {
     /// The services that cannot be stopped.
@@ -49,7 +50,7 @@ machine Services {
   }
   timer takes(job: Job) = 1s
 
-  fn serviceOf(job: Job): text = if job.name == "mount" then "files" else job.name
+  fn serviceOf(job: Job): text = if job.name in { "mount", "volume" } then "files" else job.name
 
   on start {
     if started != {} {
@@ -151,6 +152,36 @@ model MemberRenamed of GroupDeleted {
   nodes members { Console { base: grouped(1, ["mount", "web"]) } }
   always carriedOut: 1.up and 1.idle implies 1.Services.active == { "files", "web" }
   expect holds, distinct 405
+}
+
+signal Rename
+
+machine Renamer {
+  state {
+    names: list<text> = ["mount", "volume"]
+  }
+  on Rename {
+    emit SubmitRequest(id: 0, order: Configure(cluster: grouped(1, [names[0], "web"]), changed: {}))
+    names := drop(names, 1)
+  }
+}
+
+stack Renaming = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Services,
+  Renamer
+
+/// The file system gets a third name before it has stopped under its first.
+model MemberRenamedTwice {
+  nodes members: 1 of Renaming { RoomPort { room: 2, quorum: 1 }, Controller { initial: grouped(1, ["files", "web"]) } }
+  nodes room: 1 of Rooms
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    operator Rename at members <= 2
+  }
+  begins settled: 1.idle and 1.Services.active == { "files", "web" }
+  always carriedOut: 1.idle implies 1.Services.active == { "files", "web" }
+  sometimes renamed: "volume" in 1.started
+  expect holds, distinct 157
 }
 
 /// A member in the middle is deleted, and the others keep running.

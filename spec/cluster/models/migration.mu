@@ -4,7 +4,7 @@ use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskExpect, taskM
   taskReloadAgent, taskStart, taskStop
 use cluster/properties: SoundPlans, PoweredOff, PoweredOn
 use cluster/controller: Controller
-use cluster/agent-calls: activeRecordAfter, usesRecordedCall
+use cluster/agent-calls: activeRecordAfter, addressesActiveInstance
 use cluster/messages: SubmitRequest, Cluster, Planned, Execute, RunAgent, AgentExited, CompareParameters,
   ParametersCompared, Reconfigured, Synchronized
 use cluster/executor: Executor
@@ -120,7 +120,7 @@ machine GuestAgent {
       emit AgentExited(job, ending: AgentResult(status: statusDone, code: job.expected, at: 0))
       return
     }
-    let asRecorded = reprobing or usesRecordedCall(job, job.class, job.provider, job.type)
+    let asRecorded = reprobing or addressesActiveInstance(job)
     let definition = if asRecorded then recorded ?? planned else planned
     match job.task {
       t where t == taskExpect => end(job, exitOk, definition)
@@ -181,7 +181,7 @@ model MigrationTargetLost of Migration {
     gone after DaemonExited
     operator Part(alone in { 2 }) at room <= 1
   }
-  expect holds, distinct 37_981
+  expect holds, distinct 36_641
 }
 
 /// A half of the migration reports a failure.
@@ -200,7 +200,7 @@ model MigrationUnseen of Migration {
     operator Overhear(alone in { 1 }) at room <= 1
     timers early <= 1
   }
-  expect holds, distinct 50_304
+  expect holds, distinct 49_427
 }
 
 /// The guest's parameters change at any point of a migration that may fail. Only the old ones find it on the target.

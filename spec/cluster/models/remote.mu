@@ -48,7 +48,7 @@ model RemoteOrphaned of RemoteRules {
   }
   always untouched: not OnSatellite.stopped and not OnSatellite.shot
   sometimes adopted: exists m in members: m.id == 4 and m.open and m.Controller.idle
-  expect holds, distinct 3_438
+  expect holds, distinct 3_294
 }
 
 /// The satellite becomes unreachable, and may return at any time.
@@ -187,5 +187,5 @@ model RemoteFormerParent of RemoteInFlight {
     operator Snap at satellite <= 0
     operator Part(alone in { 3 }) at room <= 1
   }
-  expect holds, distinct 26_797
+  expect holds, distinct 26_338
 }

@@ -92,7 +92,7 @@ model ClusterWatched of ClusterPart {
   world {
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 1_291
+  expect holds, distinct 1_235
 }
 
 /// A stop fails and its node is fenced, or a start fails and another node runs the resource.
@@ -102,7 +102,7 @@ model ClusterFailing of ClusterRules {
     operator Part(alone in { 1 }) at room <= 1
     operator Fail at members <= 1
   }
-  expect holds, distinct 1_317
+  expect holds, distinct 1_218
 }
 
 /// An acknowledged grant reaches every later quorate ring, even without fencing.
@@ -165,14 +165,14 @@ model ClusterCatchesUp {
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         implies a.replica == b.replica
-  expect holds, distinct 67_221
+  expect holds, distinct 66_203
 }
 
 /// Liveness: the resource eventually runs again.
 model ClusterRegains of ClusterReturn {
   fair weak deliver, timers, restarts
   always eventually serves: exists n in members: n.up and n.Trials.active
-  expect holds, distinct 2_238
+  expect holds, distinct 1_536
 }
 
 /// Without fencing, a node that is cut off still runs the resource when another node starts it.

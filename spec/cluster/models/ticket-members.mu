@@ -45,7 +45,7 @@ model TicketMemberKnown {
   begins acts: forall n in members: n.Controller.phase == Acting and size(n.Controller.members) == 2
   fair weak deliver
   always eventually knownToAll: 3.rings[1] == 3.rings[2] implies 1.managedTickets == 2.managedTickets
-  expect holds, distinct 13_648
+  expect holds, distinct 13_461
 }
 
 /// One operator ends a standby while another revokes the ticket.

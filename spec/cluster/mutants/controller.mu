@@ -84,7 +84,7 @@ mutant TakesSilenceForDeath of Controller on ClusterPart {
 
 /// A starting cluster assumes that absent nodes have shut down cleanly.
 mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
-  change `asOf := seen` to `asOf := seen
+  change `doubted := doubts` to `doubted := doubts
     cib.nodes := [if node.nodeState == None then asFenced(node) else node for node in cib.nodes]`
   caught by once
 }

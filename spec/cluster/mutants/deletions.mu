@@ -1,8 +1,8 @@
 /// Faults in the stopping of deleted resources.
 
 use cluster/controller: Controller
-use cluster/models/deletions: DeletionBlocked, DeletionMissed, GroupDeleted, MemberRenamed, RenamingBlocked,
-  TicketedGroupDeleted
+use cluster/models/deletions: DeletionBlocked, DeletionMissed, GroupDeleted, MemberRenamed, MemberRenamedTwice,
+  RenamingBlocked, TicketedGroupDeleted
 
 /// Deleted resources are orphans, and stop in no order, as in Pacemaker.
 mutant DeletesInAnyOrder of Controller on GroupDeleted {
@@ -31,6 +31,12 @@ mutant KeepsDeletionsToItself of Controller on DeletionMissed {
 /// A renamed resource is found by its probe, and then stopped under its old name.
 mutant ProbesBeforeDeletion of Controller on MemberRenamed {
   change `orderSuccessors(steps, idsOf(due, deleted), probes, activationsOf(steps, created + deletion.deferred))` to ``
+  caught by carriedOut
+}
+
+/// After a second renaming, nothing waits for the stop under the first name.
+mutant ForgetsFirstName of Controller on MemberRenamedTwice {
+  change `ringProtocol >= successorsProtocol` to `false`
   caught by carriedOut
 }
 

@@ -64,8 +64,12 @@ fn replansAtDroppedHistory(job: Job, history: NodeHistory, protocol: int): list<
     then [ReplanAtOnce("a probe with old parameters has proved nothing")]
   else []
 
-/// For an action that the gate refuses. Without other steps, the next plan would be the same.
-fn replansAtRefusal(left: map<int, Step>): list<Replan> =
-  if exists _, s in left: s.command != PseudoAction and taskOf(s) != taskNotify
+/// How often a refusal causes another plan before the cluster waits for an event.
+const maxRetriesAfterRefusal: int = 5
+
+/// For an action that the gate refuses. Without other steps, the next plan would be the same. It may also be the same with them, so
+/// the `retries` in a row are limited.
+fn replansAtRefusal(left: map<int, Step>, retries: int = 0): list<Replan> =
+  if retries < maxRetriesAfterRefusal and exists _, s in left: s.command != PseudoAction and taskOf(s) != taskNotify
     then [ReplanAfterPause(10, "the other steps may remove the cause of a refusal")]
   else []

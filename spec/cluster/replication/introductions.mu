@@ -71,8 +71,8 @@ part of Replicator {
     recordUse()
   }
   on Described(description: now) {
-    // Only a folder of an earlier release has a used CIB and no home, once its cluster has started.
-    if description == None and home == None and loaded != [] and revision().ring.seq > 0 {
+    // Only a folder of an earlier release has a used CIB and neither of these. The home alone is missing until the cluster has started.
+    if description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0 {
       keepNames(renamable(mappingOf(configuration().cluster), now.file.names))
     }
     description := Some(now)

@@ -62,6 +62,22 @@ scenario "a home is recorded once the cluster has started, and again when it cha
   expect emitted(SaveHome) == [SaveHome(shop with { keys: {} })]
 }
 
+model CommittingReplicator of ScriptedReplicator {
+  nodes { Replicator { tracksCommits: true } }
+}
+
+scenario "a folder without a home keeps no name if this release has written it" on CommittingReplicator {
+  run FirstCib(sized(1)) at 1
+  run Regular(firstRing, { 1 }) at 1
+  run SyncDone(firstRing) at 1
+  settle for 5ms
+  run Serving(quorate: true) at 1
+  crash 1
+  restart 1
+  run Described(living(shop) with { file: listing({ 1: "z" }) }) at 1
+  expect 1.home == None and 1.keptNames == {}
+}
+
 scenario "two members whose files give them one name are both turned away" on ScriptedReplicator {
   run FirstCib(sized(1)) at 1
   run Described(living(shop)) at 1

@@ -2,6 +2,7 @@
 
 use totem/saves: AwaitSave
 use totem/types: Ring
+use votequorum/messages: QuorumChanged
 use cluster/leases: LeaseExpired
 use cluster/messages: Announce, RequestAnswered
 use cluster/revisions: CommitState, Revision
@@ -18,6 +19,7 @@ model SavingReplicator of ScriptedReplicator {
 fn hasReport(all: list<Announce>): bool = exists one in all: one.msg is StateReport(_, _)
 
 scenario "a ring that lacks a node waits for the save of a newcomer, but not for that of a loss" on SavingController {
+  run QuorumChanged(true, { 1, 2 }, 2, 2, 3) at 1
   run Regular(firstRing, { 1, 2 }) at 1
   run Synchronized(bare(3), {}) at 1
   expect emitted(AwaitSave) == [AwaitSave("Controller", firstRing.seq)] and not hasReport(emitted(Announce))
@@ -33,6 +35,7 @@ scenario "a ring that lacks a node waits for the save of a newcomer, but not for
 }
 
 scenario "a whole ring acts at once, and the next one waits for the save that it has begun" on SavingController {
+  run QuorumChanged(true, { 1, 2, 3 }, 3, 2, 3) at 1
   run Regular(firstRing, { 1, 2, 3 }) at 1
   run Synchronized(bare(3), {}) at 1
   expect hasReport(emitted(Announce))
@@ -47,6 +50,17 @@ scenario "a whole ring acts at once, and the next one waits for the save that it
   run Regular(Ring(1, 99), { 1, 2 }) at 1
   run Synchronized(bare(3), {}) at 1
   expect emitted(AwaitSave) == [AwaitSave("Controller", 99)]
+}
+
+scenario "a ring without quorum saves nothing, and announces a late quorum when it has saved its newcomer" on SavingController {
+  run Regular(firstRing, { 1, 2 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  expect emitted(AwaitSave) == [] and hasReport(emitted(Announce)) and 1.seen == {}
+  settle for 5ms
+  run QuorumChanged(true, { 1, 2 }, 2, 2, 3) at 1
+  expect emitted(AwaitSave) == [AwaitSave("Controller", firstRing.seq)] and emitted(Announce) == []
+  run SaveEnded("Controller", firstRing.seq, true) at 1
+  expect emitted(Announce) == [Announce(HasQuorum(true))]
 }
 
 scenario "a revocation that a node has missed is confirmed only when it is saved" on SavingReplicator {

@@ -10,5 +10,5 @@ model RemoteNoted of RemoteRules {
   always storedByAll:
     forall s in satellite:
       s.RemoteExecutor.own == emptyHistory or forall m in members: get(m.Controller.seen, s.id) != None
-  expect holds, distinct 10_311
+  expect holds, distinct 9_219
 }

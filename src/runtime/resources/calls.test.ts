@@ -140,3 +140,10 @@ test('a change restarts a resource if its start would differ on the node where i
   expect(changed(web('a').replace('"stop"', '"start"'))).toEqual(['web'])
   expect(['alpha', 'beta'].map(node => changed(web('a').replace('<operations>', only(node))))).toEqual([['web'], []])
 })
+
+test.each(['demote', 'notify'])('a %s of a deleted resource has the parameters of its start', task => {
+  const { plan, run } = stage()
+  plan(web('a'))
+  plan(trial('other'))
+  expect(run(job('web', task)).env.ip).toBe('a')
+})

@@ -1,4 +1,9 @@
-import { activeRecordAfter, hasAgent, recordedParameters, usesRecordedCall } from '../../../gen/cluster/agent-calls.ts'
+import {
+  activeRecordAfter,
+  addressesActiveInstance,
+  hasAgent,
+  recordedParameters,
+} from '../../../gen/cluster/agent-calls.ts'
 import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
 import { comparesFailure, type Job } from '../../../gen/cluster/outcomes.ts'
 import type { RecoveryHint } from '../../../gen/cluster/recovery.ts'
@@ -134,8 +139,7 @@ export function agentCalls(sources: Sources): AgentCalls {
       const { meta } = call.attributes
       const resource = instanceOf(job)
       const recorded = active.get(resource) ?? (task === 'stop' ? stopped.get(resource) : undefined)
-      const started =
-        recorded && usesRecordedCall(job, recorded.standard, recorded.provider, recorded.type) ? recorded : undefined
+      const started = addressesActiveInstance(job) ? recorded : undefined
       const { standard, provider, type } = started ?? { ...job, standard: job.class }
       const operation = {
         resource,
