@@ -98,3 +98,20 @@ test('Trial prints metadata as other agents do', async () => {
   })
   if (checked.error === undefined) expect(checked.stderr).toBe('')
 })
+
+test('Trial has roles, and a stop ends a promotion', async () => {
+  const { run, journal } = trial()
+  const codes: number[] = []
+  for (const task of 'promote start promote monitor notify demote monitor promote stop start monitor'.split(' '))
+    codes.push((await run(task)).code)
+  expect(codes).toEqual([7, 0, 0, 8, 0, 0, 0, 0, 0, 0, 0])
+  expect(journal().match(/\w+$/gm)).toEqual(['start', 'promote', 'demote', 'promote', 'stop', 'start'])
+})
+
+test('a call of Trial without its database acts on another one', async () => {
+  const { run, folder } = trial()
+  const test = { parameters: new Map(Object.entries({ state: `${folder}/`, database: 'test' })) }
+  for (const task of ['start', 'promote']) await Promise.all([run(task), run(task, test)])
+  await run('demote')
+  expect([(await run('monitor')).code, (await run('monitor', test)).code]).toEqual([0, 8])
+})

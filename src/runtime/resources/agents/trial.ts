@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { hostname, tmpdir, userInfo } from 'node:os'
 import path from 'node:path'
@@ -8,7 +9,8 @@ import { appendToJournal } from './trial-journal.ts'
 
 /**
  * The resource agent `ocf:muster:Trial`: a dummy resource that only records whether it is running, and when it started and stopped. It
- * has few imports, since it has to start quickly.
+ * has few imports, since it has to start quickly. The metadata omits `promote` and `demote`, or `muster resource create` would give every
+ * such resource operations for them.
  */
 const metadata = `<?xml version="1.0"?>
 <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
@@ -27,9 +29,23 @@ A file that exists while the resource runs. Of a folder, one file for each node 
 <shortdesc lang="en">State file or folder</shortdesc>
 <content type="string"/>
 </parameter>
+<parameter name="database" unique="0">
+<longdesc lang="en">
+The name of what the actions act on, in a folder of state files. The default is the name of the instance.
+</longdesc>
+<shortdesc lang="en">What the actions act on</shortdesc>
+<content type="string"/>
+</parameter>
+<parameter name="promotion_score" unique="0">
+<longdesc lang="en">
+In a promotable clone, each instance sets this promotion score while it runs.
+</longdesc>
+<shortdesc lang="en">Promotion score</shortdesc>
+<content type="integer"/>
+</parameter>
 <parameter name="journal" unique="0">
 <longdesc lang="en">
-A file that gets a line for each start and stop that took effect: time, node, resource, and start or stop.
+A file that gets a line for each start, stop, promote and demote that took effect: time, node, resource and action.
 </longdesc>
 <shortdesc lang="en">Journal</shortdesc>
 <content type="string"/>
@@ -43,15 +59,15 @@ A file that gets a line for each call of stop: node, resource, where a start is 
 </parameter>
 <parameter name="delay" unique="0">
 <longdesc lang="en">
-How long start and stop take, such as 500ms or 2s. A number alone means seconds.
+How long start, stop, promote and demote take, such as 500ms or 2s. A number alone means seconds.
 </longdesc>
 <shortdesc lang="en">Delay</shortdesc>
 <content type="string" default="0"/>
 </parameter>
 <parameter name="fail" unique="0">
 <longdesc lang="en">
-Actions that fail, as start, stop or monitor, everywhere or on one node, as start@alpha. Or the path of a file: while it
-exists, all three fail. A monitor fails only where the resource runs.
+Actions that fail, as start, stop, promote, demote or monitor, everywhere or on one node, as start@alpha. Or the path of a
+file: while it exists, all of them fail. A monitor fails only where the resource runs.
 </longdesc>
 <shortdesc lang="en">What fails</shortdesc>
 <content type="string"/>
@@ -76,7 +92,7 @@ Needs no value. By declaring it, this agent asks for one more stop when a planne
 </resource-agent>
 `
 
-const [ok, generic, badArguments, unimplemented, notRunning] = [0, 1, 2, 3, 7]
+const [ok, generic, badArguments, unimplemented, notRunning, promoted] = [0, 1, 2, 3, 7, 8]
 
 const env = process.env
 const instance = env.OCF_RESOURCE_INSTANCE ?? 'trial'
@@ -110,22 +126,31 @@ async function act(): Promise<number> {
     case 'start':
     case 'migrate_from':
       await change('start')
+      setScore(true)
       return ok
     case 'stop':
     case 'migrate_to':
       noteStop()
       await change('stop')
+      setScore(false)
+      return ok
+    case 'promote':
+    case 'demote':
+      await changeRole(task)
       return ok
     case 'monitor':
       return monitor(stateFile())
     case 'reload':
+    case 'notify':
       return ok
     case 'validate-all':
       milliseconds()
       stateFile()
       return ok
     default:
-      process.stderr.write('usage: Trial start|stop|monitor|reload|migrate_to|migrate_from|validate-all|meta-data\n')
+      process.stderr.write(
+        'usage: Trial start|stop|promote|demote|monitor|notify|reload|migrate_to|migrate_from|validate-all|meta-data\n',
+      )
       return unimplemented
   }
 }
@@ -134,18 +159,54 @@ async function change(to: 'start' | 'stop'): Promise<void> {
   const state = stateFile()
   const wanted = to === 'start'
   if (isRunning(state) === wanted) return
-  failIfAsked(to)
-  await wait(milliseconds())
-  // Simulates a power loss: an action has no effect if its node has exited in the meantime.
-  if (nodeIdentity !== '' && hasExited(nodeIdentity)) throw new Failure(generic, 'its node has ended')
+  await work(to)
+  rmSync(promotionFile(state), { force: true })
   if (wanted) writeFileSync(state, nodeIdentity)
   else rmSync(state, { force: true })
   if (env.MUSTER_STATE) {
     const sharesState = state === env.OCF_RESKEY_state
     appendToJournal(env.MUSTER_STATE, { node, instance, action: to, process: nodeIdentity, sharesState })
   }
-  // Each line is appended by a single write, so nodes can share a journal.
-  if (journal) appendFileSync(journal, `${new Date().toISOString()} ${node} ${instance} ${to}\n`)
+  note(to)
+}
+
+async function changeRole(to: 'promote' | 'demote'): Promise<void> {
+  const state = stateFile()
+  if (!isRunning(state)) throw new Failure(notRunning, `${state} is not there, or its node has ended`)
+  if (existsSync(promotionFile(state)) === (to === 'promote')) return
+  await work(to)
+  if (to === 'promote') writeFileSync(promotionFile(state), '')
+  else rmSync(promotionFile(state))
+  note(to)
+}
+
+function promotionFile(state: string): string {
+  return `${state}.promoted`
+}
+
+async function work(action: string): Promise<void> {
+  failIfAsked(action)
+  await wait(milliseconds())
+  // Simulates a power loss: an action has no effect if its node has exited in the meantime.
+  if (nodeIdentity !== '' && hasExited(nodeIdentity)) throw new Failure(generic, 'its node has ended')
+}
+
+/** Each line is appended by a single write, so nodes can share a journal. */
+function note(action: string): void {
+  if (journal) appendFileSync(journal, `${new Date().toISOString()} ${node} ${instance} ${action}\n`)
+}
+
+/** A stop must not fail for the sake of a score. */
+function setScore(runs: boolean): void {
+  const score = env.OCF_RESKEY_promotion_score
+  if (!score) return
+  if (runs && !/^[-+]?(\d+|INFINITY)$/.test(score))
+    throw new Failure(badArguments, `promotion_score is '${score}', and no score`)
+  try {
+    execFileSync('crm_attribute', ['--promotion', runs ? `--update=${score}` : '--delete'], { stdio: 'pipe' })
+  } catch (error) {
+    if (runs) throw new Failure(generic, `the promotion score cannot be set: ${(error as Error).message}`)
+  }
 }
 
 function noteStop(): void {
@@ -159,7 +220,9 @@ function monitor(state: string): number {
     throw new Failure(notRunning, `${state} is not there, or its node has ended`)
   }
   failIfAsked('monitor')
-  return ok
+  // A restarted daemon has no score, and finds the instance by its probe.
+  if (env.OCF_RESKEY_CRM_meta_interval === '0') setScore(true)
+  return existsSync(promotionFile(state)) ? promoted : ok
 }
 
 /** The resource runs if its state file exists and the node that started it, if recorded, is still alive. */
@@ -181,10 +244,11 @@ function stateFile(): string {
   } catch (error) {
     throw new Failure(badArguments, `state cannot be kept: ${(error as Error).message}`)
   }
-  return folder ? path.join(state, `${encodeURIComponent(node)}.${encodeURIComponent(instance)}`) : state
+  const name = env.OCF_RESKEY_database || instance
+  return folder ? path.join(state, `${encodeURIComponent(node)}.${encodeURIComponent(name)}`) : state
 }
 
-function failIfAsked(action: 'start' | 'stop' | 'monitor'): void {
+function failIfAsked(action: string): void {
   if (fail.includes('/')) {
     if (existsSync(fail)) throw new Failure(generic, `${action} fails while ${fail} exists`)
     return
