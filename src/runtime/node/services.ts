@@ -35,6 +35,7 @@ import type { FamilyWatch } from './address-family.ts'
 import { clockSteps } from './clock-steps.ts'
 import { type NodeDescriber, nodelistOf } from './cluster-files.ts'
 import { decisionLog, memberLog } from './logs.ts'
+import { majorityNotes } from './majority-notes.ts'
 import type { Nodes, Peers } from './peers.ts'
 
 interface NodeParts {
@@ -104,7 +105,7 @@ export interface ReloadOptions {
   readonly configuration?: Configuration<Nodes>
 }
 
-export const configuration: NodeService = ({ node, daemon, parent, reloads }) => {
+export const configuration: NodeService = ({ node, daemon, host, parent, reloads }) => {
   if (!reloads) return []
   const { reload, source } = reloads
   const requests: Service['requests'] = {
@@ -114,7 +115,7 @@ export const configuration: NodeService = ({ node, daemon, parent, reloads }) =>
       return keysAnswer(keysOfFile(source(), node.self), prefix)
     },
   }
-  return [{ reload, requests }]
+  return [{ reload, reloadNotes: majorityNotes(reloads, () => quorumInfo(node, host.state()), daemon.log), requests }]
 }
 
 export const cfg: NodeService<ResourceOptions> = ({ daemon, host: { sendSignal }, transport }, { members }) => [

@@ -10,11 +10,13 @@ import type { ReplicatorState } from '../../../gen/cluster/replication.ts'
 import type { VersionsState } from '../../../gen/cluster/versions.ts'
 import type { WatchdogState, WatchdogWitnessState } from '../../../gen/cluster/watchdog.ts'
 import type { ParentState } from '../../../gen/satellite/parent.ts'
+import type { EvsState } from '../../../gen/totem/evs.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 
 interface States {
   readonly Attributes: AttributesState
   readonly Controller: ControllerState
+  readonly Evs: EvsState
   readonly FenceHistory: FenceHistoryState
   readonly FenceScheduler: FenceSchedulerState
   readonly Fencer: FencerState

@@ -93,21 +93,24 @@ export function createRequests(
     context,
   )
 
+  const whyStalled = (): string | undefined => [...versionNotes(node, state()), ...wantedCibNotes(node, state())][0]
+
   async function order(kind: string, fields: Readonly<Record<string, Value>>): Promise<Result> {
-    const [stalled] = [...versionNotes(node, state()), ...wantedCibNotes(node, state())]
+    const stalled = whyStalled()
     if (stalled !== undefined) return { error: stalled }
     const id = ++count
-    const { quorate: wasQuorate, ring } = controller()
+    const { quorate: wasQuorate } = controller()
     const answer = new Promise<boolean | Refused>(resolve => waiting.set(id, resolve))
     sendSignal(rec({ kind: tags.SubmitRequest, id, order: rec({ kind, ...fields }) }))
     // A ticket's lease runs while its request waits, and the ticket's member repeats the request by itself.
     let timeoutMs = 'ticket' in fields ? stableRingMs : patience()
     let done = await awaitWithTimeout(system.clock, timeoutMs, answer)
-    // On a ring that is still the same, only disks and plans can be slow, and both have a limit.
-    const isSameRing = (): boolean => controller().phase === 'Acting' && controller().ring.seq === ring.seq
+    // On a ring, only disks and plans can be slow, and both have a limit. They may also delay its first transition, or lead to a new ring.
+    const hasRing = (): boolean =>
+      controller().phase === 'Acting' || (machineState(node, state(), 'Evs')?.phase === 'Operational' && !whyStalled())
     for (
       ;
-      done === undefined && !('ticket' in fields) && isSameRing() && timeoutMs < slowMembersMs;
+      done === undefined && !('ticket' in fields) && hasRing() && timeoutMs < slowMembersMs;
       timeoutMs += stableRingMs
     )
       done = await awaitWithTimeout(system.clock, stableRingMs, answer)
@@ -115,7 +118,7 @@ export function createRequests(
     if (typeof done === 'object') return done
     if (done) return { done }
     if (done === undefined) sendSignal(rec({ kind: 'Withdraw', id }))
-    const slow = done === undefined && isSameRing()
+    const slow = done === undefined && controller().phase === 'Acting'
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
     if (controller().quorate) return { error: `${why}; ${unconfirmed}`, code: 'unconfirmed' }
     if (!wasQuorate) return { error: `this partition has no quorum. ${quorumAdvice}` }

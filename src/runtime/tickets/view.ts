@@ -40,8 +40,27 @@ export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketVie
   const [, candidacy, , writer, survey, members] = state() as unknown as MemberState
   if (node.stack.machines[0]?.name === 'Ticket') {
     const ticket = state()[0] as TicketState
-    const owners = ticket.leader === null ? [] : [ticket.leader]
-    return { ...ticket, manual: false, owners, unanswered: ticket.unanswered.items, candidacy, writer, survey, members }
+    // This runs at each step, and a copy of all the ticket's variables would cost more than most steps.
+    const { leader, term, granted, phase, active, vacant, revoked, revoking, leaving, releasing, lastOwned } = ticket
+    return {
+      manual: false,
+      term,
+      granted,
+      revoking,
+      active,
+      vacant,
+      revoked,
+      leaving,
+      releasing,
+      lastOwned,
+      unanswered: ticket.unanswered.items,
+      owners: leader === null ? [] : [leader],
+      phase,
+      candidacy,
+      writer,
+      survey,
+      members,
+    }
   }
   const { owners, term, revoking } = state()[0] as ManualTicketState
   const granted = owners.has(node.self)

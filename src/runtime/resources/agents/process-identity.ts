@@ -5,7 +5,7 @@ import { hostname } from 'node:os'
  * The state of a pid; `hidden` means that the process exists but cannot be inspected. `since` distinguishes it from later processes with
  * the same pid: it is the boot id and the start time in ticks, or the start date on systems without /proc.
  */
-type ProcessState = { readonly kind: 'gone' | 'hidden' } | { readonly kind: 'running'; readonly since: string }
+export type ProcessState = { readonly kind: 'gone' | 'hidden' } | { readonly kind: 'running'; readonly since: string }
 
 export function processState(pid: number): ProcessState {
   if (!exists(pid)) return { kind: 'gone' }

@@ -38,8 +38,8 @@ export interface AgentSystem {
   /** An executable under the first of the roots that has it. */
   readonly find: (roots: readonly string[], ...names: readonly string[]) => Found
   readonly spawn: (program: Program, control: RunControl) => Promise<Outcome>
+  readonly openInFlight: (folder: string, log: (text: string) => void) => InFlight
   /** This and the following are absent in a simulation, which must not touch the real machine. */
-  readonly openInFlight?: (folder: string, log: (text: string) => void) => InFlight
   readonly installedTools?: () => ToolsOf
   readonly writeTools?: (folder: string, socket: string) => void
   readonly sbdRuns?: () => boolean

@@ -79,7 +79,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
   const actions = createActionQueue(system)
   const logOutput = agentLog(options.log, system.clock)
   const devices = fenceDevices(paths)
-  const inFlight = options.inFlight === undefined ? undefined : system.openInFlight?.(options.inFlight, options.log)
+  const inFlight = options.inFlight === undefined ? undefined : system.openInFlight(options.inFlight, options.log)
   for (const { resource, task, left, gone } of inFlight?.orphans ?? []) {
     options.log(`${task} of ${resource} is still running from before the restart: its next action waits for it`)
     void actions.enqueue({ resource, task, interval: 0, timeout: left }, async ({ holds, signal }) => {

@@ -15,6 +15,7 @@ import { unfencingWarnings } from '../fence-coverage.ts'
 import { machineState } from '../machines.ts'
 import { agentMetadata } from '../metadata.ts'
 import { withNodesOf } from '../node-names.ts'
+import { slowMembersMs } from '../patience.ts'
 import type { CostCheck } from '../planning/plan-cost.ts'
 import { listedSatellites, namedSatellites, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
@@ -22,6 +23,7 @@ import { deletionWarnings } from '../safeguards.ts'
 import { lostBanWarnings } from './changes.ts'
 import { epochOf, exported, storable } from './export.ts'
 import { reloadsBetween } from './reloads.ts'
+import { shownEpochs } from './shown-epochs.ts'
 import { repeatedValueWarnings } from './unique-values.ts'
 
 /** `stale` repeats that code for released clients. */
@@ -70,7 +72,7 @@ export interface Editor {
 interface EditorOptions {
   readonly node: Node
   readonly state: () => NodeState
-  /** For how many milliseconds a change is attempted. */
+  /** For how many milliseconds a change is repeated while others come first. */
   readonly patience: () => number
   readonly checkCost?: CostCheck | undefined
   /** The ring nodes that a new CIB must have, according to the nodelist and the current membership. */
@@ -94,7 +96,8 @@ export function createEditor(
   { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
-  const configuration = () => machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration
+  const epochs = shownEpochs()
+  const configuration = () => epochs.show(machineState(node, state(), 'Replicator')?.loaded.at(0) as Configuration)
   let queue: Promise<unknown> = Promise.resolve()
   let count = 0
   const metadataOf = agentMetadata(executor)
@@ -168,10 +171,15 @@ export function createEditor(
     const epoch = epochOf(before)
     // If the epochs differ, this node's CIB may be the outdated one. An empty change is sent through the ring to find that out.
     const outdated = (request.epoch ?? epoch) !== epoch
-    const proposal = outdated ? unchanged : await prepare(before, request)
+    // The client may have read the dropped CIB of this epoch. A new epoch lets it read the present one, and tell them apart.
+    const isAmbiguous = request.epoch === epoch && epochs.isReused(epoch)
+    const proposal = outdated ? unchanged : isAmbiguous ? renumbered(before.cluster) : await prepare(before, request)
     if ('error' in proposal) return proposal
     const { content, changed, undo, warnings, bytes } = proposal
-    const summary = printable(request.summary).slice(0, maxSummaryLength)
+    const summary = printable(isAmbiguous ? 'a new epoch, without a change' : request.summary).slice(
+      0,
+      maxSummaryLength,
+    )
     const remark = rec({ at: seconds(clock), summary, undo, bytes: undo.length })
     // This token is the id of the request. The epoch distinguishes it from those of an earlier process, even if the clock was set back.
     const token = `${epoch}-${Math.floor(clock.wall())}-${++count}`
@@ -181,12 +189,14 @@ export function createEditor(
     if ('cluster' in proposal) beforeChange?.(proposal.cluster)
     const result = supplies
       ? await supply(proposal.cluster)
-      : await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark, bytes }))
+      : await revise(
+          rec({ token, base, content, changed, resolves: !isAmbiguous && (request.whole ?? false), remark, bytes }),
+        )
     if ('error' in result) return result.code === 'stale' ? undefined : result
     // An empty change is confirmed once all members have saved the CIB.
     const saved = supplies && (await attempt({ summary, change: root => root }))
     if (saved && 'error' in saved) return saved
-    if (outdated) return stale(request, epoch)
+    if (outdated || isAmbiguous) return stale(request, epoch + Number(isAmbiguous))
     return {
       done: true,
       epoch: content === unchanged.content ? epoch : epoch + 1,
@@ -194,13 +204,16 @@ export function createEditor(
     }
   }
 
-  /** No attempt begins after the deadline. */
-  async function retry(request: EditRequest, deadline: number): Promise<EditResult> {
+  /** The patience counts from the first lost attempt, because a slow member may have delayed that, or the changes before this one. */
+  async function retry(request: EditRequest, submitted: number): Promise<EditResult> {
+    let deadline = submitted + Math.max(slowMembersMs, patience())
     while (clock.now() < deadline) {
       const result = await attempt(request)
       if (result) return result
+      deadline = Math.min(deadline, clock.now() + patience())
     }
-    return { error: `other changes of the CIB came first for ${patience() / 1000} s: this one was not made` }
+    const waited = Math.round((clock.now() - submitted) / 1000)
+    return { error: `other changes of the CIB came first for ${waited} s: this one was not made` }
   }
 
   return {
@@ -215,8 +228,8 @@ export function createEditor(
       return { xml: printVerbatim(root), epoch, warnings: made.warnings, reloads }
     },
     edit: request => {
-      const deadline = clock.now() + patience()
-      const result = queue.then(() => retry(request, deadline))
+      const submitted = clock.now()
+      const result = queue.then(() => retry(request, submitted))
       queue = result.catch(() => undefined)
       return result
     },
@@ -241,6 +254,12 @@ function stale(request: EditRequest, epoch: number): Refused {
 }
 
 const unchanged = { content: rec({ kind: 'Unchanged' }), changed: setOf<string>([]), undo: '', bytes: 0, warnings: [] }
+
+function renumbered(cluster: Cluster): typeof unchanged {
+  const content = rec({ kind: 'Delta', ...clusterDelta(ClusterShape, cluster, cluster) })
+  const undo = sourceDelta(cluster.source, cluster.source)
+  return { ...unchanged, content, undo, bytes: bytesPerEntry + maxSummaryLength }
+}
 
 const maxNamed = 10
 

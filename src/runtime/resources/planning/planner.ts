@@ -95,9 +95,11 @@ function takeIdle(): Worker | undefined {
   return found?.worker
 }
 
+/** An import would read its files in libuv's thread pool, which a hung disk may have filled. `require` reads them in the thread. */
 function startWorker(): Worker {
   const { Worker } = process.getBuiltinModule('node:worker_threads')
-  return new Worker(path.join(packageRoot(), 'dist/src/runtime/resources/planning/thread.js'))
+  const file = path.join(packageRoot(), 'dist/src/runtime/resources/planning/thread.js')
+  return new Worker(`require(${JSON.stringify(file)})`, { eval: true })
 }
 
 export const realPlanner: Planner = { within, inThread }
