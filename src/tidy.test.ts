@@ -239,6 +239,7 @@ describe('tidy', () => {
       'src/bench/main.ts',
       'src/explore-runner/team-worker.ts',
       'src/advise/corosync/matrix-worker.ts',
+      'src/cli/cluster/simulate-worker.ts',
       'src/spec-loader/keep-trees.ts',
       'src/cli/bundle/build.ts',
       'src/report/page/main.ts',

@@ -1,33 +1,41 @@
-import { readFileSync } from 'node:fs'
-import path from 'node:path'
-import { type CorosyncConf, readCorosyncConf } from '../formats/corosync-conf.ts'
-import type { Setup } from '../simulate/cluster/setup.ts'
-import { simulateClusters } from '../simulate/cluster/simulate.ts'
-import { shippedSpec } from '../simulate/cluster/spec.ts'
+import { execFile } from 'node:child_process'
+import { promisify } from 'node:util'
+import { builtRelease } from '../../conformance/suites/installed/releases.ts'
+import type { Tally } from '../simulate/cluster/simulate.ts'
 import { packageRoot } from '../spec-loader/load.ts'
 
-const runs = 40
+const baseline = 'eee2db0e'
+const runs = 60
 
-/** Measures simulated time per CPU time for whole clusters with faults. The first seeds include JIT compilation. */
+const reportsCpuTime = "process.on('exit', () => console.error(JSON.stringify(process.cpuUsage())))"
+
+/** Runs the same seeds of `muster simulate cluster` with this checkout and with release 0.6.0, at the same time. Each draws its own faults. */
 export async function benchClusterSimulation(line: (what: string, value: string) => void): Promise<void> {
-  const example = (file: string): string => readFileSync(path.join(packageRoot(), 'conformance/examples', file), 'utf8')
-  const text = example('three-nodes.conf').replace(/^ *token.*\n/gm, '')
-  const conf = readCorosyncConf(text, 'three-nodes.conf', 'Muster').conf as CorosyncConf
-  const sites = [{ conf, cib: example('cib/trial.xml'), switches: new Map() }]
-  const three: Setup = { sites, summary: 'three nodes with default timeouts' }
-  const spec = await shippedSpec()
-  for (const [setup, seed] of [
-    [three, 1],
-    [three, 1 + runs],
-    [three, 1 + 2 * runs],
-    [undefined, 1],
-  ] as const) {
-    const before = process.cpuUsage()
-    const { simulated, found } = await simulateClusters({ spec, setup, seed, runs })
-    if (found) throw new Error(`seed ${found.seed}: ${found.violation.text}`)
-    const { user, system } = process.cpuUsage(before)
-    const ms = (user + system) / 1000
-    const what = `${setup?.summary ?? 'random clusters'}, seeds ${seed} to ${seed + runs - 1}`
-    line(what, `${Math.round(simulated / ms)} times real time, ${Math.round(ms / runs)} ms a seed`)
-  }
+  const [before, now] = await Promise.all([simulate(await builtRelease(baseline)), simulate(packageRoot())])
+  const compare = (what: string, figure: (one: typeof now) => number): void =>
+    line(
+      what,
+      `${figure(before).toFixed(1)} with ${baseline}, ${figure(now).toFixed(1)} now, ratio ${(figure(now) / figure(before)).toFixed(2)}`,
+    )
+  compare('faults and commands per CPU second', one => one.faults / one.seconds)
+  compare('faults and commands per seed', one => one.faults / one.runs)
+  compare('CPU seconds per seed', one => one.seconds / one.runs)
+  compare('thousands of events per CPU second', one => one.steps / one.seconds / 1000)
+}
+
+async function simulate(folder: string): Promise<Tally & { readonly seconds: number }> {
+  const command = [
+    `${folder}/dist/src/cli/main.js`,
+    'simulate',
+    'cluster',
+    '--seed',
+    '1',
+    '--runs',
+    String(runs),
+    '--json',
+  ]
+  const preload = `data:text/javascript,${encodeURIComponent(reportsCpuTime)}`
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, ['--import', preload, ...command])
+  const { user, system } = JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as NodeJS.CpuUsage
+  return { ...(JSON.parse(stdout) as Tally), seconds: (user + system) / 1e6 }
 }

@@ -3,49 +3,102 @@ import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 
-/** The messages to and from a worker process. */
-interface Order<J> {
-  readonly index: number
-  readonly job: J
-}
-type Answer<R> = { readonly index: number; readonly done: R } | { readonly index: number; readonly failed: string }
+type Answer<R> = { readonly done: R } | { readonly failed: string }
 
 /** The maximum size of a pool, however many processors there are. */
 export const maxProcesses = 8
 
-/**
- * Yields the results of the jobs in order, each as soon as it and all earlier ones are done. With several processes, the jobs run in
- * parallel in `worker`, a module that calls `serve`; otherwise `work` runs them in this process, with the same results. There is at
- * most one process per processor, and no job starts once `ended` holds. An error in a job is rethrown.
- */
+/** Worker processes that take jobs in the order of their submission. */
+export interface Pool<J, R> {
+  /** Resolves to `undefined` if the job was never started. An error in the job rejects it. */
+  readonly submit: (job: J) => Promise<{ readonly done: R } | undefined>
+  readonly close: () => void
+}
+
+interface PoolOptions {
+  /** A module that calls `serve`. */
+  readonly worker: URL
+  /** There is at most one process per processor. */
+  readonly processes: number
+  /** No job starts once it holds. */
+  readonly ended: () => boolean
+}
+
+interface Submitted<J, R> {
+  readonly job: J
+  readonly resolve: (result: { readonly done: R } | undefined) => void
+  readonly reject: (error: Error) => void
+}
+
+/** Returns `undefined` if the jobs are to run in this process. */
+export function openPool<J, R>({ worker, processes, ended }: PoolOptions): Pool<J, R> | undefined {
+  const file = fileURLToPath(worker)
+  const size = Math.min(processes, availableParallelism(), maxProcesses)
+  // The compiled worker does not exist when the program runs from its sources.
+  if (size < 2 || !existsSync(file)) return undefined
+  const waiting: Submitted<J, R>[] = []
+  const running = new Map<ChildProcess, Submitted<J, R>>()
+  const children = Array.from({ length: size }, spawn)
+
+  function spawn(): ChildProcess {
+    const child = fork(file, { serialization: 'advanced', stdio: ['ignore', 'ignore', 'pipe', 'ipc'] })
+    // A pipe keeps the child from seeing a terminal, on which the children's progress lines would overwrite each other.
+    child.stderr?.pipe(process.stderr)
+    child.on('message', (answer: Answer<R>) => {
+      if ('failed' in answer) running.get(child)?.reject(new Error(answer.failed))
+      else running.get(child)?.resolve(answer)
+      running.delete(child)
+      assign()
+    })
+    const onExit = (how: string): void => running.get(child)?.reject(new Error(`a search process exited: ${how}`))
+    child.on('error', error => onExit(error.message))
+    child.once('exit', (code, signal) => onExit(signal ?? `exit code ${code}`))
+    return child
+  }
+
+  function assign(): void {
+    if (ended()) for (const one of waiting.splice(0)) one.resolve(undefined)
+    for (const child of children) {
+      const next = running.has(child) ? undefined : waiting.shift()
+      if (!next) continue
+      running.set(child, next)
+      child.send({ job: next.job })
+    }
+  }
+
+  return {
+    submit: job => {
+      const result = new Promise<{ readonly done: R } | undefined>((resolve, reject) => {
+        waiting.push({ job, resolve, reject })
+      })
+      // The caller may still await an earlier result when this one is rejected.
+      result.catch(() => undefined)
+      assign()
+      return result
+    },
+    close: () => {
+      waiting.length = 0
+      for (const child of children) child.kill()
+    },
+  }
+}
+
+/** Yields the results of the jobs in order, each as soon as it and all earlier ones are done. Without a pool, `work` runs them. */
 export async function* mapInProcesses<J, R>(
   jobs: readonly J[],
-  {
-    work,
-    worker,
-    processes,
-    ended,
-  }: {
-    readonly work: (job: J) => Promise<R>
-    readonly worker: URL
-    readonly processes: number
-    readonly ended: () => boolean
-  },
+  { work, worker, processes, ended }: PoolOptions & { readonly work: (job: J) => Promise<R> },
 ): AsyncGenerator<R> {
-  const file = fileURLToPath(worker)
-  const poolSize = Math.min(processes, jobs.length, availableParallelism(), maxProcesses)
-  // The compiled worker does not exist when the program runs from its sources.
-  if (poolSize < 2 || !existsSync(file)) {
+  const pool = openPool<J, R>({ worker, processes: Math.min(processes, jobs.length), ended })
+  if (!pool) {
     for (const job of jobs) {
       if (ended()) return
       yield await work(job)
     }
     return
   }
-  const pool = new Pool<J, R>(file, poolSize, jobs, ended)
   try {
-    for (let index = 0; index < jobs.length; index++) {
-      const result = await pool.result(index)
+    for (const submitted of jobs.map(pool.submit)) {
+      const result = await submitted
       if (!result) return
       yield result.done
     }
@@ -54,83 +107,14 @@ export async function* mapInProcesses<J, R>(
   }
 }
 
-class Pool<J, R> {
-  readonly #jobs: readonly J[]
-  readonly #ended: () => boolean
-  readonly #children: readonly ChildProcess[]
-  readonly #results: readonly PromiseWithResolvers<{ readonly done: R } | undefined>[]
-  #next = 0
-
-  constructor(file: string, processes: number, jobs: readonly J[], ended: () => boolean) {
-    this.#jobs = jobs
-    this.#ended = ended
-    this.#results = jobs.map(() => resolvers())
-    this.#children = Array.from({ length: processes }, () => this.#spawn(file))
-  }
-
-  /** Resolves to `undefined` if the job was never started. */
-  result(index: number): Promise<{ readonly done: R } | undefined> {
-    return (this.#results[index] as PromiseWithResolvers<{ readonly done: R } | undefined>).promise
-  }
-
-  close(): void {
-    for (const child of this.#children) child.kill()
-  }
-
-  #spawn(file: string): ChildProcess {
-    const child = fork(file, { serialization: 'advanced', stdio: ['ignore', 'ignore', 'pipe', 'ipc'] })
-    // A pipe keeps the child from seeing a terminal, on which the children's progress lines would overwrite each other.
-    child.stderr?.pipe(process.stderr)
-    let current = this.#assignNext(child)
-    child.on('message', (answer: Answer<R>) => {
-      const { resolve, reject } = this.#results[answer.index] as PromiseWithResolvers<{ readonly done: R } | undefined>
-      if ('failed' in answer) reject(new Error(answer.failed))
-      else resolve({ done: answer.done })
-      current = this.#assignNext(child)
-    })
-    const onExit = (how: string) => this.#results[current ?? -1]?.reject(new Error(`a search process exited: ${how}`))
-    child.once('error', error => onExit(error.message))
-    child.once('exit', (code, signal) => onExit(signal ?? `exit code ${code}`))
-    return child
-  }
-
-  /** Gives a process the next job, if there is one. */
-  #assignNext(child: ChildProcess): number | undefined {
-    if (this.#ended()) {
-      for (let index = this.#next; index < this.#jobs.length; index++) this.#results[index]?.resolve(undefined)
-      this.#next = this.#jobs.length
-    }
-    if (this.#next === this.#jobs.length) return undefined
-    const index = this.#next++
-    child.send({ index, job: this.#jobs[index] } as Order<J>)
-    return index
-  }
-}
-
-interface PromiseWithResolvers<T> {
-  readonly promise: Promise<T>
-  readonly resolve: (value: T) => void
-  readonly reject: (error: Error) => void
-}
-
-function resolvers<T>(): PromiseWithResolvers<T> {
-  let settle: Pick<PromiseWithResolvers<T>, 'resolve' | 'reject'> | undefined
-  const promise = new Promise<T>((resolve, reject) => {
-    settle = { resolve, reject }
-  })
-  // Avoid an unhandled rejection while the caller still awaits an earlier result.
-  promise.catch(() => undefined)
-  return { promise, ...(settle as Pick<PromiseWithResolvers<T>, 'resolve' | 'reject'>) }
-}
-
 /** The main loop of a worker process: it runs each job that it receives, until its parent disconnects. */
 export function serve<J, R>(work: (job: J) => Promise<R>): void {
-  process.on('message', async ({ index, job }: Order<J>) => {
+  process.on('message', async ({ job }: { readonly job: J }) => {
     let answer: Answer<R>
     try {
-      answer = { index, done: await work(job) }
+      answer = { done: await work(job) }
     } catch (error) {
-      answer = { index, failed: error instanceof Error ? error.message : String(error) }
+      answer = { failed: error instanceof Error ? error.message : String(error) }
     }
     process.send?.(answer)
   })

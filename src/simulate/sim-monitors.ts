@@ -12,6 +12,8 @@ export interface Watching {
   readonly broken: () =>
     | { readonly monitor: string; readonly property: string; readonly site: string; readonly node: NodeId }
     | undefined
+  /** Lets `broken` report the next assertion. */
+  readonly clear: () => void
   readonly field: (monitor: string, field: string) => Value
 }
 
@@ -53,6 +55,9 @@ export function watchers(
     sendSignal: (signal, at) => see(at, signal),
     crash: node => see(node, rec({ kind: 'crash' })),
     broken: () => broken,
+    clear: () => {
+      broken = undefined
+    },
     field: (monitor, field) => {
       const found = watching.find(one => one.machine.name === monitor)
       if (!found) throw new Error(`no monitor ${monitor}`)

@@ -4,9 +4,9 @@ import type { TMutant } from '../../../src/lang/typed.ts'
 import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
 import type { Spec } from '../../../src/simulate/cluster/daemons.ts'
 import { runSchedule } from '../../../src/simulate/cluster/run.ts'
-import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
+import { drawTrial, isFinding } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
-import { createSteering, type Lineage } from '../../../src/simulate/cluster/steering.ts'
+import { createSteering, type Lineage, runCovered } from '../../../src/simulate/cluster/steering.ts'
 import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
 import type { Violation } from '../../../src/simulate/cluster/world.ts'
 import { selectedOf } from '../selection.ts'
@@ -69,8 +69,10 @@ async function hunt(
     if (!program || runs % runsPerProgram === 0) program = await compiler.programOf(missed, r)
     const lineage = steering.next()
     const trial = drawTrial({ spec: program.spec, predict }, lineage.seed, lineage.variant)
-    const { violation } = await steering.run(lineage, trial)
-    if (!violation) continue
+    const run = await runCovered(trial)
+    steering.learn(lineage, run)
+    const { violation } = run
+    if (!violation || !isFinding(violation)) continue
     const own = await violationOf(trial, shipped)
     if (own) shippedFaults.push(`${lineageText(lineage)} violates ${own.property}`)
     const found = own ? undefined : await culpritOf(trial, violation, program, compiler)
@@ -103,7 +105,8 @@ async function culpritOf(
 }
 
 async function violationOf(trial: Scheduled, spec: Spec): Promise<Violation | undefined> {
-  return (await runSchedule({ ...trial, spec }, trial.faults)).violation
+  const { violation } = await runSchedule({ ...trial, spec }, trial.faults)
+  return isFinding(violation) ? violation : undefined
 }
 
 function lineageText({ seed, variant }: Lineage): string {

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import { runSchedule } from '../../../src/simulate/cluster/run.ts'
-import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
+import { keptTrial } from '../../../src/simulate/cluster/testing/kept-run.ts'
 import { guaranteeWatch } from './faulty-runs.ts'
 import { doubtIn, rejectionIn, withRecordedRun } from './simulated.ts'
 
 const spec = await shippedSpec()
 const mutantNamed = async name => (await simulatedMutants()).find(one => one.name === name)
-const recorded = (seed, use) => withRecordedRun(drawTrial({ spec }, seed), use)
+const recorded = (name, use) => withRecordedRun(keptTrial(name, spec), use)
 
 test('a node with resources has the properties of the ring too, and one alone names the traces that it lacks', async () => {
-  const [[whole], [alone]] = await recorded(20_000_004, async ({ check, machines }) => [
+  const [[whole], [alone]] = await recorded('plain-node', async ({ check, machines }) => [
     await check(),
     await check(machines.slice(1)),
   ])
@@ -22,7 +22,7 @@ test('a node with resources has the properties of the ring too, and one alone na
 })
 
 test('a service at two sites is rejected, and one site alone says that it cannot tell', async () => {
-  await recorded(20_000_046, async ({ run, check, machines }) => {
+  await recorded('two-sites-overlap', async ({ run, check, machines }) => {
     expect(run.excused).toBeGreaterThan(0)
     expect(rejectionIn(await check())).toMatch(/^sites.*shop was active at two sites/)
     const [site] = await check(machines.filter(name => name.startsWith('b')))
@@ -31,7 +31,7 @@ test('a service at two sites is rejected, and one site alone says that it cannot
 })
 
 test('an overlap within the uncertainty of the clocks is undetermined, although the system clocks hide it', async () => {
-  await recorded(20_005_105, async ({ run, check }) => {
+  await recorded('uncertain-clocks', async ({ run, check }) => {
     expect(run.excused).toBeGreaterThan(0)
     expect(doubtIn(await check())).toMatch(/^sites: shop was active at two sites: on a2, and on b1 .* unless/)
     const sites = (await check(['arbitrator', 'a1', 'a3'])).find(one => one.recording === 'sites')
@@ -42,7 +42,7 @@ test('an overlap within the uncertainty of the clocks is undetermined, although 
 const firstSite = ['a1', 'a2', 'a3']
 async function sitesAfter(...faults) {
   const grant = { at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }
-  const trial = { ...drawTrial({ spec }, 20_005_105), faults: [grant, ...faults] }
+  const trial = { ...keptTrial('uncertain-clocks', spec), faults: [grant, ...faults] }
   return withRecordedRun(trial, async ({ check }) => (await check()).at(-1))
 }
 
@@ -63,7 +63,7 @@ test('a start while the other site has a failed stop is undetermined', async () 
 
 test('a probe with old parameters that proves nothing is repeated before the start', async () => {
   const violated = async spec => {
-    const trial = drawTrial({ spec }, 20_005_176)
+    const trial = keptTrial('old-parameters', spec)
     const faults = trial.faults.filter(one => one.kind !== 'plan-throws')
     return (await runSchedule(trial, faults)).violation?.property
   }
@@ -80,22 +80,22 @@ test('a probe with old parameters that proves nothing is repeated before the sta
 
 test('a second start is named as not checked if the fencing may lie in a gap of all traces', async () => {
   const watch = guaranteeWatch()
-  const trial = drawTrial({ spec: await mutatedSpec(await mutantNamed('TrustsUnseenNodes')) }, 30_005_066)
+  const trial = keptTrial('fencing-in-gap', await mutatedSpec(await mutantNamed('TrustsUnseenNodes')))
   const [verdict] = await withRecordedRun({ ...trial, observe: watch.observe }, ({ check }) => check())
   expect(watch.violation().property).toBe('once')
   expect(verdict.notes.join('\n')).toContain('whether address had ended on node 2 before it started elsewhere')
 })
 
 test.each([
-  ['a halt that the spec demands', 20_000_026, []],
-  ['a node that a fabric device isolates', 20_000_035, []],
-  ['a lost state folder whose next start fails', 20_005_011, []],
-  ['a power loss before the number of a joined ring is on disk', 20_005_280, []],
-  ['a plan that one member abandons', 20_005_054, []],
-  ['a floating member with a store on each host', 20_000_042, []],
-  ['a late datagram from a host whose store is missing', 20_000_042, ['a2']],
-])('%s is accepted', async (_, seed, without) => {
-  const verdicts = await recorded(seed, ({ check }) => check(without))
+  ['a halt that the spec demands', 'demanded-halt', []],
+  ['a node that a fabric device isolates', 'fabric-isolation', []],
+  ['a lost state folder whose next start fails', 'lost-folder', []],
+  ['a power loss before the number of a joined ring is on disk', 'unsaved-ring', []],
+  ['a plan that one member abandons', 'abandoned-plan', []],
+  ['a floating member with a store on each host', 'floating-member', []],
+  ['a late datagram from a host whose store is missing', 'floating-member', ['a2']],
+])('%s is accepted', async (_, name, without) => {
+  const verdicts = await recorded(name, ({ check }) => check(without))
   expect(verdicts.filter(one => one.judgement !== 'accepted')).toEqual([])
   expect(verdicts.filter(one => one.recording.startsWith('ticket')).length).toBeLessThan(2)
 })

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { recordDaemons, type Store } from '../../../src/simulate/cluster/recording.ts'
 import { type Run, runSchedule } from '../../../src/simulate/cluster/run.ts'
 import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
 import type { World } from '../../../src/simulate/cluster/world.ts'
@@ -13,7 +14,7 @@ import {
   type Recording,
   type Verdict,
 } from '../../checker/traces/sites/recordings.ts'
-import { recordDaemons, type Store, writeStore } from './recording.ts'
+import { writeStore } from './write-store.ts'
 
 export interface RecordedRun {
   readonly run: Run
@@ -41,7 +42,7 @@ export async function withRecordedRun<T>(trial: Scheduled, use: (recorded: Recor
   }
   // An error that is planted in the scheduler is a fault of Muster itself, which the rule `planned` rightly rejects.
   const faults = trial.faults.filter(one => one.kind !== 'plan-throws')
-  const run = await runSchedule({ ...trial, observe }, faults)
+  const run = await runSchedule({ ...trial, observe, records: false }, faults)
   const folder = mkdtempSync(path.join(tmpdir(), `muster-verdicts-${trial.seed}-`))
   const written = stores.map(store => {
     const site = store.machine.site ? sites.indexOf(store.machine.site) : 0

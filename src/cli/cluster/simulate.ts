@@ -1,16 +1,16 @@
-import { predict } from '../../advise/cib/dry-run/predict.ts'
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import { shellWord } from '../../core/shell.ts'
-import { compileBriefly } from '../../policy/compile-briefly.ts'
-import { counterexampleLines, tallyText } from '../../report/cluster-simulation.ts'
+import { counterexampleLines, knownFailureLines, tallyText } from '../../report/cluster-simulation.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
-import { ConfigurationError, type Spec } from '../../simulate/cluster/daemons.ts'
+import { ConfigurationError } from '../../simulate/cluster/daemons.ts'
+import { knownFailures } from '../../simulate/cluster/known-failures.ts'
 import { runSchedule } from '../../simulate/cluster/run.ts'
 import type { Setup } from '../../simulate/cluster/setup.ts'
-import { type Campaign, drawTrial, simulateClusters } from '../../simulate/cluster/simulate.ts'
-import { mutatedSpec, shippedSpec, simulatedMutants } from '../../simulate/cluster/spec.ts'
+import { type Campaign, drawTrial } from '../../simulate/cluster/simulate.ts'
 import { loadCib, membersOf } from '../shared/load-cib.ts'
+import { type CampaignData, campaignOf } from './campaign.ts'
 import type { ClusterOptions } from './cluster.ts'
+import { superviseCampaign } from './supervised-campaign.ts'
 
 interface SimulateOptions extends Partial<ClusterOptions> {
   readonly runs?: number
@@ -19,11 +19,13 @@ interface SimulateOptions extends Partial<ClusterOptions> {
   readonly steer?: boolean
   readonly variant?: string
   readonly logs?: boolean
+  readonly workers?: number
+  readonly knownFailure?: string
 }
 
 const longestDuration = 86_400
 
-/** Runs `muster simulate cluster`. Exit codes: 0 no seed violates a property, 1 a seed does, 4 misuse. */
+/** Runs `muster simulate cluster`. Exit codes: 0 no seed violates a property, 1 a seed does, 2 interrupted, 4 misuse. */
 export async function run(options: SimulateOptions): Promise<number> {
   try {
     return await simulate(options)
@@ -44,36 +46,41 @@ async function simulate(options: SimulateOptions): Promise<number> {
   if (steered && (options.variant !== undefined || options.logs))
     throw new ConfigurationError('--steer cannot be combined with --variant or --logs')
   const variant = variantOf(options)
-  compileBriefly()
-  const [setup, spec] = [await setupOf(options), await specOf(options)]
-  const campaign = {
-    seed,
-    runs,
+  const data: CampaignData = {
     steered,
-    variant,
-    predict,
     duration: 1000 * duration,
-    setup,
-    spec,
+    sought: soughtOf(options),
+    setup: await setupOf(options),
+    mutant: options.mutant,
     proposals: options.faultyScheduler,
   }
-  const result = await simulateClusters(campaign)
-  const { found } = result
+  const campaign = { ...(await campaignOf(data)), seed, runs, variant }
+  const result = await superviseCampaign(campaign, data, options.workers ?? 1)
+  const { found, interrupted } = result
   const flags = (['config', 'cib', 'duration', 'mutant'] as const).filter(flag => options[flag] !== undefined)
   const command = [
     'muster simulate cluster',
     ...(options.faultyScheduler ? ['--faulty-scheduler'] : []),
+    ...(data.sought ? [`--known-failure ${data.sought}`] : []),
     ...flags.map(flag => `--${flag} ${shellWord(String(options[flag]))}`),
   ].join(' ')
   const lines = options.json
     ? [JSON.stringify({ version: 1, kind: 'simulated', seed, ...result }, null, 2)]
     : [
-        ...(options.logs ? await logsOf(campaign, seed + result.runs - 1, found?.log) : []),
+        ...(options.logs && (found || !interrupted) ? await logsOf(campaign, seed + result.runs - 1, found?.log) : []),
         tallyText(seed, result),
-        ...(found ? counterexampleLines(found, command) : ['no violation']),
+        ...knownFailureLines(result),
+        ...(data.sought && !found ? [`${data.sought} has not done its harm in these runs: try more seeds`] : []),
+        ...(found ? counterexampleLines(found, command) : [result.known ? 'no other violation' : 'no violation']),
+        ...(interrupted && !found
+          ? [
+              `interrupted after ${result.runs} of ${runs} runs${steered ? '' : `: continue with --seed ${seed + result.runs}`}`,
+            ]
+          : []),
       ]
   process.stdout.write(`${lines.join('\n')}\n`)
-  return found ? 1 : 0
+  if (found) return 1
+  return interrupted ? 2 : 0
 }
 
 /** A generated CIB is printed before the logs. A user's CIB is not, since it may hold secrets. */
@@ -90,6 +97,12 @@ function variantOf({ variant }: SimulateOptions): number[] | undefined {
   return variant?.split('.').map(Number)
 }
 
+function soughtOf({ knownFailure }: SimulateOptions): string | undefined {
+  const names = knownFailures.map(one => one.name)
+  if (knownFailure === undefined || names.includes(knownFailure)) return knownFailure
+  throw new ConfigurationError(`no known failure ${knownFailure}; there are ${names.join(', ')}`)
+}
+
 async function setupOf({ config, cib }: SimulateOptions): Promise<Setup | undefined> {
   if (config === undefined && cib === undefined) return undefined
   if (config === undefined || cib === undefined)
@@ -100,13 +113,9 @@ async function setupOf({ config, cib }: SimulateOptions): Promise<Setup | undefi
   const loaded = await loadCib(cib, membersOf(conf))
   process.stderr.write(loaded.findings)
   if (!loaded.cluster) throw new ConfigurationError(`nodes cannot run ${cib}`)
-  return { sites: [{ conf, cib: loaded.text, switches: new Map() }], summary: `${config} with ${cib}` }
-}
-
-async function specOf({ mutant }: SimulateOptions): Promise<Spec> {
-  if (mutant === undefined) return shippedSpec()
-  const all = await simulatedMutants()
-  const found = all.find(one => one.name === mutant)
-  if (!found) throw new ConfigurationError(`no mutant ${mutant}; there are ${all.map(one => one.name).join(', ')}`)
-  return mutatedSpec(found)
+  return {
+    sites: [{ conf, cib: loaded.text, switches: new Map() }],
+    agentsScore: true,
+    summary: `${config} with ${cib}`,
+  }
 }

@@ -1,5 +1,5 @@
-import { InvalidArgumentError, Option } from 'commander'
-import { json, promises, repeated, setExitCode, spec, Verb, wholeNumber } from './verb.ts'
+import { Option } from 'commander'
+import { json, promises, repeated, setExitCode, spec, Verb, wholeNumber, workers } from './verb.ts'
 
 export const check: Verb = new Verb(
   'check [targets...]',
@@ -63,9 +63,3 @@ export const check: Verb = new Verb(
   .option('--nightly', 'check the shipped models of over a million states, which are skipped by default')
   .option('--expect', 'exit 0 if every model matches its `expect`, otherwise 1')
   .action(async (targets, options) => setExitCode((await import('../check/check.ts')).run(targets, options)))
-
-function workers(text: string): number {
-  const value = wholeNumber(text)
-  if (value < 1 || value > 8) throw new InvalidArgumentError('Expected 1 to 8.')
-  return value
-}

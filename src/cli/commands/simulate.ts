@@ -1,6 +1,6 @@
 import { Noun } from './noun.ts'
 import { runOptions } from './run.ts'
-import { json, setExitCode, spec, Verb, wholeNumber } from './verb.ts'
+import { json, setExitCode, spec, Verb, wholeNumber, workers } from './verb.ts'
 
 const walks = new Verb(
   'walks <models...>',
@@ -44,10 +44,12 @@ const cluster = new Verb(
   .option('--seed <n>', 'the first seed', wholeNumber)
   .option('--runs <n>', 'number of consecutive seeds (default: 100)', wholeNumber)
   .option('--duration <seconds>', 'the time in which faults begin (default: 60)', wholeNumber)
+  .option('--workers <n>', 'processes, 1 to 8, at most one per CPU (default: 1); does not affect the result', workers)
   .option('--steer', 'also run variants of the schedules that reach new branches of the specs')
   .option('--variant <numbers>', 'run this variant of the seed, as a steered search prints it')
   .option('--faulty-scheduler', 'also propose arbitrary starts and promotions, which the gate has to contain')
   .option('--logs', 'print the logs of the last run')
+  .option('--known-failure <name>', 'search until this known failure of Muster does harm, and print that schedule')
   .option('--mutant <name>', 'run with this named mutant of the shipped specs')
   .option(...json)
   .action(async options => setExitCode((await import('../cluster/simulate.ts')).run(options)))

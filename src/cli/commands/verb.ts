@@ -63,3 +63,9 @@ export function promises(usual: 'manual' | 'corosync31'): Option {
     .choices(['manual', 'corosync31'])
     .default(usual)
 }
+
+export function workers(text: string): number {
+  const value = wholeNumber(text)
+  if (value < 1 || value > 8) throw new InvalidArgumentError('Expected 1 to 8.')
+  return value
+}

@@ -1,7 +1,9 @@
 import path from 'node:path'
 import type { Clock } from '../../runtime/host/clock.ts'
 import type { ProcessWitness } from '../../runtime/host/witness.ts'
+import { type InFlightSystem, openInFlight } from '../../runtime/resources/agents/in-flight.ts'
 import type { AgentSystem, Outcome, Program, RunControl } from '../../runtime/resources/agents/program.ts'
+import { changeInPool } from './delays.ts'
 import { fenceAgent } from './fence-agent.ts'
 import { type Behaviour, resourceAgent } from './resource-agent.ts'
 import { showsSbd } from './sbd.ts'
@@ -17,6 +19,7 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
     random: () => machine.r.next() / 2 ** 32,
     ...(machine.site?.hasSbd && { sbdRuns: () => showsSbd(world, machine) }),
     writePidFile: () => undefined,
+    openInFlight: (folder, log) => openInFlight(folder, log, inFlightSystem(world, process, clock)),
     find: ([root = ''], ...names) => ({ root, file: [root, ...names].join('/') }),
     spawn: async (program, control) => {
       if (control.signal.aborted || !process.alive) return { kind: 'cancelled', stuck: false }
@@ -27,7 +30,25 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
 
   function behaviourOf(program: Program, timeout: number): Behaviour {
     const agent = path.basename(program.file).startsWith('fence_') ? fenceAgent : resourceAgent
-    return agent(world, machine, program, timeout)
+    return agent(world, process, program, timeout)
+  }
+}
+
+function inFlightSystem(world: World, process: Process, clock: Clock): InFlightSystem {
+  const { machine } = process
+  const { disk } = machine
+  const agentWith = (pid: number): RunningAgent | undefined => [...machine.agents].find(one => one.pid === pid)
+  return {
+    names: folder =>
+      [...disk.contents().keys()].flatMap(file => (path.dirname(file) === folder ? path.basename(file) : [])),
+    read: disk.read,
+    removeNow: file => disk.remove?.(file),
+    write: (file, text) => changeInPool(world, process, clock, 'cached', () => disk.writeCached(file, text)),
+    remove: file => changeInPool(world, process, clock, 'cached', () => disk.remove?.(file)),
+    processState: pid => (agentWith(pid) ? { kind: 'running', since: String(machine.bootedAt) } : { kind: 'gone' }),
+    killGroup: pid => agentWith(pid)?.kill(),
+    sinceBoot: clock.now,
+    sleep: ms => new Promise(resolve => clock.after(ms, resolve)),
   }
 }
 
@@ -36,7 +57,7 @@ function run(
   world: World,
   process: Process,
   control: RunControl,
-  { recurring, faultyResource, instance, isStop, isProbe = false, steps, interrupted }: Behaviour,
+  { recurring, onlyReads, faultyResource, instance, isStop, isProbe = false, steps, interrupted }: Behaviour,
   witness: ProcessWitness | undefined,
 ): Promise<Outcome> {
   const { machine } = process
@@ -49,7 +70,18 @@ function run(
     }
     const timeout = control.until - clock.now()
     const kill = (): void => end({ kind: 'killed', by: 'SIGKILL' })
-    const agent: RunningAgent = { recurring, faultyResource, instance, isProbe, timeout, kill }
+    const pid = ++machine.lastPid
+    const agent: RunningAgent = {
+      pid,
+      parent: process,
+      onlyReads,
+      recurring,
+      faultyResource,
+      instance,
+      isProbe,
+      timeout,
+      kill,
+    }
     const cancelTimeout = clock.after(timeout, () => end({ kind: 'timed out', stuck: false }))
 
     function end(outcome: Outcome): void {
@@ -59,21 +91,26 @@ function run(
       cancelTimeout()
       control.signal.removeEventListener('abort', cancel)
       whenRunning(process, () => {
+        forget?.()
         witness?.exited(outcome.kind === 'exited' ? outcome.code : null)
         resolve(outcome)
       })
     }
     function proceed(): void {
       if (!machine.agents.has(agent)) return
+      if (machine.paused) return void machine.paused.push(proceed)
       const { done, value } = steps.next()
       if (done) end({ kind: 'exited', output: '', errors: '', ...value })
       else if (typeof value === 'number') world.clock.at(world.clock.now() + value, proceed)
       else void value.then(proceed, proceed)
     }
 
-    if (instance !== undefined && [...machine.agents].some(one => one.instance === instance))
+    // A monitor that has outlived its daemon changes nothing.
+    const isRival = (one: RunningAgent): boolean => one.instance === instance && (one.parent.alive || !one.onlyReads)
+    if (instance !== undefined && [...machine.agents].some(isRival))
       violate(world, 'oneAtATime', `${machine.name} runs two operations of ${instance} at once`)
     machine.agents.add(agent)
+    const forget = control.spawned?.(pid)
     control.signal.addEventListener('abort', cancel)
     world.clock.at(world.clock.now() + machine.r.between(1, 10), proceed)
   })

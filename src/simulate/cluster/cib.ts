@@ -3,7 +3,7 @@ import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { tags } from '../../../gen/tags.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
-import type { Element } from '../../formats/cib/xml.ts'
+import { childrenOf, type Element } from '../../formats/cib/xml.ts'
 import { inputOf } from '../../policy/input.ts'
 import type { SiteSetup } from './setup.ts'
 
@@ -24,6 +24,8 @@ export interface CibFacts {
 
 interface Primitive {
   readonly agent: string
+  /** The names of the parameters that it has on every node. */
+  readonly parameters: readonly string[]
   /** The id of the outermost group or clone that contains the primitive, or else its own id. */
   readonly top: string
   readonly cloneMax: number
@@ -50,12 +52,13 @@ export function factsOf(site: SiteSetup): CibFacts {
     )
     primitives.set(entry.name, {
       agent: entry.type,
+      parameters: parametersIn(root, entry.name),
       top: top.name,
       cloneMax: top.sort === 'Clone' ? (meta.get('clone-max')?.score ?? site.conf.nodes.length) : 1,
       promotedMax: (meta.get('promoted-max') ?? meta.get('master-max'))?.score ?? 1,
       promotable: meta.get('promotable')?.truth === true,
       notifies: top.sort === 'Clone' && meta.get('notify')?.truth === true,
-      migrates: merged(entry.meta, emptyContext).get('allow-migrate')?.truth === true,
+      migrates: (merged(entry.meta, emptyContext).get('allow-migrate') ?? meta.get('allow-migrate'))?.truth === true,
       monitored:
         monitors.some(one => one.role !== promoted) &&
         (!meta.get('promotable')?.truth || monitors.some(one => one.role === promoted)),
@@ -67,6 +70,17 @@ export function factsOf(site: SiteSetup): CibFacts {
   const noQuorumPolicy = merged(cib.settings, emptyContext).get('no-quorum-policy')?.text ?? 'stop'
   const devices = entries.flatMap(one => (one.class === 'stonith' ? [one.name] : []))
   return { root, unfences, noQuorumPolicy, primitives, devices, tickets: [...tickets], longestInterval }
+}
+
+function parametersIn(element: Element, primitive: string): string[] {
+  if (element.name !== 'primitive') return element.children.flatMap(child => parametersIn(child, primitive))
+  const sets = element.attributes.id === primitive ? childrenOf(element, 'instance_attributes') : []
+  return sets
+    .filter(one => childrenOf(one, 'rule').length === 0)
+    .flatMap(one => childrenOf(one, 'nvpair'))
+    .flatMap(({ attributes: { name = '', value } }) =>
+      value && value !== '#default' && /^\w+$/.test(name) ? name : [],
+    )
 }
 
 /** This string occurs in a CIB in which the operator has put a node or a resource into maintenance. */

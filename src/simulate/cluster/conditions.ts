@@ -1,4 +1,7 @@
+import type { AgentExited } from '../../../gen/cluster/messages.ts'
+import { tags } from '../../../gen/tags.ts'
 import { rec } from '../../core/value.ts'
+import { instanceOf } from '../../runtime/resources/operations.ts'
 import { type Machine, report, type World } from './world.ts'
 
 /* These functions report the true state of each instance to `spec/cluster/disruptions.mu`, within the assumptions stated there. */
@@ -39,6 +42,17 @@ export function countGoodMonitor(world: World, machine: Machine, resource: strin
 
 export function isDoubted({ health }: Machine, resource: string): boolean {
   return (health.get(resource)?.unconfirmed ?? 0) > 0
+}
+
+/** A failure that an operator reports counts as a true one. */
+export function watchReportedFailures(world: World): void {
+  const note = (machine: Machine, { job }: AgentExited): void => {
+    if (job.task === 'asyncmon') doubt(world, machine, instanceOf(job), 'action')
+  }
+  world.observers.push({
+    handlerFor: ({ machine }, kind) =>
+      kind === tags.AgentExited ? signal => note(machine, signal as AgentExited) : undefined,
+  })
 }
 
 function reportCondition(world: World, machine: Machine, resource: string, condition: object | null): void {

@@ -21,6 +21,9 @@ export function watchContact(world: World): Contact {
   /** After a fault of the network, nodes may still miss each other until this time. */
   const unreliableUntil = new Map<Site, number>()
 
+  /** The operator's requests for fencing that have no answer yet. Their targets stay suspects meanwhile. */
+  let pendingOrders = 0
+
   function lose(site: Site, machines: readonly Machine[]): void {
     lostAt.set(site, now())
     // A satellite depends on its parent, which may be any node.
@@ -32,7 +35,7 @@ export function watchContact(world: World): Contact {
     const all = [...site.machines, ...site.remotes]
     if ([...world.faults].some(fault => separates(fault, all))) unreliableUntil.set(site, now() + membershipTime(site))
     if (now() <= (unreliableUntil.get(site) ?? -1)) lose(site, all)
-    else if (now() - (lostAt.get(site) ?? now()) >= calmTime && isWhole(site)) {
+    else if (now() - (lostAt.get(site) ?? now()) >= calmTime && pendingOrders === 0 && isWhole(site)) {
       lostAt.delete(site)
       report(world, site.machines[0] as Machine, { kind: 'ContactRestored' })
     }
@@ -40,6 +43,12 @@ export function watchContact(world: World): Contact {
 
   for (const site of world.sites) lose(site, site.machines)
   world.observers.push({
+    requested: (_machine, _unit, body, answer) => {
+      if (body.do !== 'fence') return
+      const ended = (): void => void pendingOrders--
+      pendingOrders++
+      answer.then(ended, ended)
+    },
     commissioned: machine => lose(machine.site as Site, [machine]),
     exited: process => {
       const { machine, unit } = process
@@ -49,9 +58,10 @@ export function watchContact(world: World): Contact {
   return { sample: () => world.sites.forEach(sample), isRestored: site => !lostAt.has(site) }
 }
 
-/** A daemon that continues after SIGSTOP has missed the other nodes, as they have missed it. */
+/** A daemon that continues after SIGSTOP or a pause has missed the other nodes, as they have missed it. */
 function separates({ kind, on, unit }: Fault, machines: readonly Machine[]): boolean {
-  const cuts = ['partition', 'one-way-cut', 'packet-loss'].includes(kind) || (kind === 'sigstop' && unit === 'node')
+  const cuts =
+    ['partition', 'one-way-cut', 'packet-loss', 'pause'].includes(kind) || (kind === 'sigstop' && unit === 'node')
   return cuts && machines.some(one => on.includes(one.name))
 }
 

@@ -3,6 +3,7 @@ import { rec, setOf } from '../../core/value.ts'
 import { absenceTexts } from '../../runtime/tickets/cib-calls.ts'
 import type { MemberStatus } from '../../runtime/tickets/member.ts'
 import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
+import { viewOf } from '../../runtime/tickets/view.ts'
 import { isQuorate } from './daemon-state.ts'
 import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
@@ -78,14 +79,16 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
       if (process && hasCluster(machine)) responsible.add(process)
     }
     // `GrantsApart` checks only the grants in the CIBs, which end with their leases whatever the members believe.
-    const owners = booth?.manual ? [] : members().filter(({ status }) => status.state === 'Leader' && status.granted)
+    const owners = booth?.manual ? [] : hosts.map(memberOf).filter(believesItOwns)
     if (owners.length > 1)
-      violate(
-        world,
-        'oneOwner',
-        `${owners.map(one => one.machine.name).join(' and ')} each report that they own the ticket`,
-      )
+      violate(world, 'oneOwner', `${owners.map(one => one.name).join(' and ')} each report that they own the ticket`)
   }
 
   return { hasConverged, sample }
+}
+
+function believesItOwns(machine: Machine): boolean {
+  const host = isRunning(machine, 'booth') ? machine.processes.get('booth')?.host : undefined
+  const view = host && viewOf(host)
+  return view?.phase === 'Leader' && view.granted
 }

@@ -26,6 +26,12 @@ export function replicatorAt({ processes }: Machine): ReplicatorState | undefine
   return host && machineState(host.node, host.state(), 'Replicator')
 }
 
+/** Whether Totem is neither gathering nor recovering. The controller learns of a new ring only afterwards. */
+export function isOperational({ processes }: Machine): boolean {
+  const host = processes.get('node')?.host
+  return host !== undefined && machineState(host.node, host.state(), 'Evs')?.phase === 'Operational'
+}
+
 export function clusterAt(machine: Machine): Cluster | undefined {
   const controller = controllerAt(machine)
   return controller && withTransientAttributes(controller.replica.cluster, controller.attributes)
@@ -87,4 +93,9 @@ export function attributeAt({ processes, nodeid }: Machine, name: string): strin
 export function ticketAt({ machines }: Site): TicketStatus | undefined {
   const member = machines.find(one => isRunning(one, 'booth') && isRunning(one, 'node'))
   return (member?.processes.get('booth')?.daemon?.status() as MemberStatus | undefined)?.tickets[0]
+}
+
+/** In the CIB's map of tickets, `true` means standby. */
+export function hasGrant(machine: Machine): boolean {
+  return clusterAt(machine)?.cib.tickets.get('shop') === false
 }

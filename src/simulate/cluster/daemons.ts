@@ -26,7 +26,7 @@ import { type Connections, createConnections } from './connections.ts'
 import { hasDelayedPlan, mustAbandonPlans, plannerOf } from './delays.ts'
 import { withSeededKey } from './foreign-state.ts'
 import { withPlanErrors } from './plan-errors.ts'
-import { fileAt, registryHosts } from './registry-files.ts'
+import { fileAt, registryHosts, registryPeers } from './registry-files.ts'
 import { simulatedReplication } from './replication.ts'
 import { membersIn, ringOptionsOf } from './ring-options.ts'
 import { parentConfigOf, startSimulatedSatellite, withSatellites } from './satellites.ts'
@@ -70,7 +70,7 @@ export function supervisor(world: World, spec: Spec): () => void {
     })),
   )
   const satellite: Start = process => {
-    cleanUpPredecessor(world, process.machine)
+    dropUnrecordedDefinitions(world, process.machine)
     return startSimulatedSatellite(world, spec, connections, process, optionsOf(world, process, new Map()))
   }
   for (const machine of world.satellites) units.push({ machine, unit: 'node', start: satellite })
@@ -89,7 +89,7 @@ export function supervisor(world: World, spec: Spec): () => void {
         if (machine.switchedOff.size === bothSupplies.length) machine.switchedOff.clear()
         setPower(world, machine, true)
       }
-      const due = machine.on && !machine.processes.has(unit) && now >= machine.notBefore[unit]
+      const due = machine.on && !machine.paused && !machine.processes.has(unit) && now >= machine.notBefore[unit]
       if (due && !keptDown(world, machine, unit)) void runDaemon(world, machine, unit, start)
     }
   }
@@ -163,7 +163,7 @@ function optionsOf(
       if (event === 'internal') violate(world, 'crash', `${unit} on ${machine.name}: ${text}`)
     },
     observer: host => {
-      process.host = host
+      process.host ??= host
       observeInputs(world, process, host)
       return combineListeners(world.observers.map(one => ({ handlerFor: kind => one.handlerFor?.(process, kind) })))
     },
@@ -181,6 +181,8 @@ function observeInputs(world: World, process: Process, host: Host): void {
   Object.assign(host, { sendSignal: observed })
 }
 
+const firstCibs = new WeakMap<Site, Cluster>()
+
 function ringNode(world: World, spec: Spec, machine: Machine, connections: Connections): Start {
   const site = machine.site as Site
   const { cib, machines } = site
@@ -190,7 +192,8 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
     if (!cluster) throw new ConfigurationError(diagnostics.map(one => one.message).join('; '))
     return cluster
   }
-  const first = compiled(site.conf)
+  if (!firstCibs.has(site)) firstCibs.set(site, compiled(site.conf))
+  const first = firstCibs.get(site) as Cluster
   const isParent = world.satellites.length > 0 && machine.site === world.sites[0]
   const stack = isParent
     ? { name: 'CorosyncWhole', machines: controllerParentMachines.map(spec) }
@@ -222,19 +225,13 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   if (!machine.retired) nodeFor(site.conf)
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
-    cleanUpPredecessor(world, machine)
+    dropUnrecordedDefinitions(world, machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
     const planner = plannerOf(world, process, system.clock)
     const [node, members] = [nodeFor(site.currentConf), membersIn(site.currentConf)]
     return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, planner, node, members })
   }
-}
-
-function cleanUpPredecessor(world: World, machine: Machine): void {
-  dropUnrecordedDefinitions(world, machine)
-  // A real daemon finds the orphaned agents in its folder `in-flight`.
-  for (const orphan of machine.agents) orphan.kill()
 }
 
 /** A new daemon knows how a resource was started only if its predecessor's record has reached the disk. */
@@ -254,13 +251,13 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const { floating: floats, tls, replicated } = world.setup.booth as NonNullable<Setup['booth']>
   const listed = machine.site?.machines[0] ?? machine
   const hosts = registryHosts(world)
-  const peers = new Map([...hosts].map(([host, { id }]) => [id as NodeId, host]))
-  const self = hosts.get(listed)?.id as NodeId
+  const peers = registryPeers(world)
   const isSite = Boolean(machine.site)
   const sites = new Map([...hosts].flatMap(([host, { id, ip }]) => (host.site ? [[id as NodeId, ip as string]] : [])))
   const incarnations = machine.r.fork(2)
   return process => {
     const options = optionsOf(world, process, peers)
+    const self = registryHosts(world).get(listed)?.id as NodeId
     return startMember({
       ...options,
       self,

@@ -2,6 +2,8 @@
 
 import { dependencies } from '../../../gen/cluster/ticket-loss.ts'
 import { fallbackProtocol } from '../../../gen/cluster/versions.ts'
+import type { CostlyCall } from '../../core/delegation.ts'
+import { same } from '../../core/value.ts'
 import type { Clock } from '../../runtime/host/clock.ts'
 import { changeNow } from '../../runtime/host/file-work.ts'
 import type { FileChange, Files } from '../../runtime/host/files.ts'
@@ -9,6 +11,7 @@ import type { Planner } from '../../runtime/resources/planning/planner.ts'
 import { controllerAt } from './daemon-state.ts'
 import { failure } from './disk.ts'
 import type { Kind } from './schedule.ts'
+import { inPool } from './thread-pool.ts'
 import { faultOn, type Machine, type Process, setPower, violate, type World } from './world.ts'
 
 const pollMs = 250
@@ -22,25 +25,43 @@ function delayed(world: World, { machine }: Process, clock: Clock, [slow, hung]:
   })
 }
 
+/** Throws as a disk does that takes no change, and may cut the power in the middle of the change. */
+function changeFiles(world: World, process: Process, change: () => void): void {
+  const { machine } = process
+  if (faultOn(world, machine, 'disk-read-only')) throw failure('EROFS', 'read-only file system')
+  if (process.alive) change()
+  if (process.alive && faultOn(world, machine, 'power-off-in-write') && machine.r.chance(0.2)) {
+    machine.notBefore.boot = world.clock.now() + machine.r.between(1000, 20_000)
+    setPower(world, machine, false)
+  }
+  if (!process.alive) throw failure('EIO', 'the process is gone')
+}
+
+/** Changes the disk from the thread pool. A slow disk delays only a change that is `synced`, and a hung one delays all. */
+export function changeInPool(
+  world: World,
+  process: Process,
+  clock: Clock,
+  how: 'synced' | 'cached',
+  change: () => void,
+): Promise<void> {
+  return inPool(process, async () => {
+    if (how === 'synced') await delayed(world, process, clock, ['disk-slow', 'disk-hangs'])
+    else if (faultOn(world, process.machine, 'disk-hangs'))
+      await delayed(world, process, clock, ['disk-hangs', 'disk-hangs'])
+    changeFiles(world, process, change)
+  })
+}
+
 export function filesOf(world: World, process: Process, clock: Clock): Files {
   const { machine } = process
   const { disk } = machine
-
-  function change(...call: FileChange): void {
-    if (faultOn(world, machine, 'disk-read-only')) throw failure('EROFS', 'read-only file system')
-    if (process.alive) changeNow(disk, call)
-    if (process.alive && faultOn(world, machine, 'power-off-in-write') && machine.r.chance(0.2)) {
-      machine.notBefore.boot = world.clock.now() + machine.r.between(1000, 20_000)
-      setPower(world, machine, false)
-    }
-    if (!process.alive) throw failure('EIO', 'the process is gone')
-  }
 
   /** Only a node that is starting may wait for its disk. */
   function blocking(...call: FileChange): void {
     if (process.daemon && process.unit === 'node')
       violate(world, 'noWaitForDisk', `${machine.name} holds up its ring for a ${call[0]} of ${call[1]}`)
-    change(...call)
+    changeFiles(world, process, () => changeNow(disk, call))
   }
 
   return {
@@ -51,10 +72,9 @@ export function filesOf(world: World, process: Process, clock: Clock): Files {
     rename: (from, to) => blocking('rename', from, to),
     remove: file => blocking('remove', file),
     syncFolder: folder => blocking('syncFolder', folder),
-    inBackground: async call => {
-      if (call[0] !== 'rename' && call[0] !== 'remove')
-        await delayed(world, process, clock, ['disk-slow', 'disk-hangs'])
-      change(...call)
+    inBackground: call => {
+      const how = call[0] === 'rename' || call[0] === 'remove' ? 'cached' : 'synced'
+      return changeInPool(world, process, clock, how, () => changeNow(disk, call))
     },
   }
 }
@@ -66,11 +86,23 @@ export function hasDelayedPlan({ processes }: Machine): boolean {
   return (delayedPlans.get(processes.get('node') as Process) ?? 0) > 0
 }
 
+/** The latest costly call of any daemon, with its result. */
+const latestCalls = new WeakMap<World, { readonly call: CostlyCall<unknown>; readonly result: unknown }>()
+
+/** The members of a ring make the same pure call one after another, so the first computes it for all. */
+function shared<T>(world: World, { machine }: Process, call: CostlyCall<T>): T {
+  const latest = faultOn(world, machine, 'plan-throws') ? undefined : latestCalls.get(world)
+  if (latest?.call.name === call.name && same(latest.call.argument, call.argument)) return latest.result as T
+  const result = call.compute()
+  latestCalls.set(world, { call, result })
+  return result
+}
+
 export function plannerOf(world: World, process: Process, clock: Clock): Planner {
   const kinds = ['plan-slow', 'plan-hangs'] as const
   return {
-    within: (_, { compute }) =>
-      kinds.some(kind => faultOn(world, process.machine, kind)) ? undefined : { result: compute() },
+    within: (_, call) =>
+      kinds.some(kind => faultOn(world, process.machine, kind)) ? undefined : { result: shared(world, process, call) },
     inThread: async ({ compute }, signal) => {
       delayedPlans.set(process, (delayedPlans.get(process) ?? 0) + 1)
       await delayed(world, process, clock, kinds)

@@ -6,6 +6,8 @@ type Contents = ReadonlyMap<string, string>
 /** The disk of a simulated machine. What was not synced may or may not survive a power loss. */
 export interface Disk extends Files {
   readonly losePower: () => void
+  /** Writes a file without fsync, which only a full disk refuses. */
+  readonly writeCached: (file: string, text: string) => void
   /** Restores the files under `folder` as they were at this time; before 0 there were none. */
   readonly restore: (folder: string, time: number) => void
   readonly contents: () => Contents
@@ -42,6 +44,10 @@ export function createDisk(r: Random, now: () => number, faults: DiskFaults): Di
       if (!full && !(faults.fsyncFails() && r.chance(0.5))) return void cached.set(file, text)
       cached.set(file, torn(text))
       throw full ? failure('ENOSPC', 'no space left on device') : failure('EIO', 'i/o error, fsync')
+    },
+    writeCached: (file, text) => {
+      if (faults.full()) throw failure('ENOSPC', 'no space left on device')
+      cached.set(file, text)
     },
     append: (file, text) => {
       const full = faults.full()

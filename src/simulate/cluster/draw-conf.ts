@@ -25,7 +25,7 @@ export function drawConf(r: Random, { names, site, token, knetShare }: Ring): Pi
     return section('node', `name: ${name}`, `nodeid: ${i + 1}`, ...links)
   })
   // Most seeds hold an idle token early, because its rotations are the most expensive part of a run.
-  const idling = r.chance(0.95) ? ['seqno_unchanged_const: 3', 'merge: 1000'] : []
+  const idling = r.chance(0.95) ? ['seqno_unchanged_const: 1', 'merge: 1000'] : []
   const quorum = section('quorum', 'provider: corosync_votequorum', ...drawQuorum(r, names.length))
 
   function confWith(timeout: number, ...more: string[]): CorosyncConf {

@@ -1,7 +1,9 @@
 import { tags } from '../../../gen/tags.ts'
 import type { Random } from '../../core/random.ts'
 import { type CibFacts, edits } from './cib.ts'
-import type { Fault, Trigger } from './schedule.ts'
+import { pauseModes } from './pauses.ts'
+import { diskKinds, type Fault, type Trigger } from './schedule.ts'
+import type { Swarm } from './swarm.ts'
 
 // An episode is a few related commands and faults at one site. Faults that are drawn one at a time hardly ever form them.
 
@@ -24,7 +26,8 @@ const downtime = (r: Random): Pick<Fault, 'ms'> =>
   r.chance(0.2) ? {} : { ms: r.between(100, r.pick([1000, 8000, 30_000])) }
 
 function loss(r: Random, at: number, on: readonly string[]): Fault {
-  const kind = r.pick(['kill', 'kill', 'power-off', 'partition', 'partition', 'sigterm', 'sigstop'] as const)
+  const kind = r.pick(['kill', 'kill', 'power-off', 'partition', 'partition', 'sigterm', 'sigstop', 'pause'] as const)
+  if (kind === 'pause') return { at, kind, on, action: r.pick(pauseModes), ms: r.between(2000, 20_000) }
   const ms = kind === 'partition' || kind === 'sigstop' ? { ms: r.between(2000, 20_000) } : downtime(r)
   return { at, kind, on, ...ms, ...(kind !== 'power-off' && kind !== 'partition' && { unit: 'node' }) }
 }
@@ -45,6 +48,7 @@ const command: Episode = (r, at, stage) => [
     () => edit(r, at, stage),
     () => edit(r, at, stage, r.pick(['reconfigure', 'move'])),
     () => ({ at, kind: 'standby', ...nodeOf(r, stage), ms: r.between(4000, 20_000) }),
+    () => ({ at, kind: 'resource-edit', action: r.pick(['ban', 'move', 'disable']), ...nodeOf(r, stage), ms: 8000 }),
   ])(),
 ]
 
@@ -239,6 +243,58 @@ const attributeAtLoss: Episode = (r, at, stage) => {
   ]
 }
 
+/** A minority is cut off together, and forms its own ring before a slow device acts. Its machines boot at different speeds. */
+const cutTogether: Episode = (r, at, { names }) => {
+  const first = r.between(0, names.length - 1)
+  const on = [...names, ...names].slice(first, first + Math.max(1, Math.floor(names.length / 2)))
+  return [
+    { at: at - 1, kind: 'fencing-slow', on: names, ms: 40_000 },
+    { at: at - 1, kind: 'boot-slow', on: [r.pick(on)], amount: r.between(5, 40), ms: 60_000 },
+    { at, kind: 'partition', on, ms: r.between(8000, 35_000) },
+  ]
+}
+
+const promotable = (r: Random, stage: Stage): string =>
+  [...stage.facts.primitives].find(([, one]) => one.promotable && r.chance(0.8))?.[0] ?? anyResource(r, stage)
+
+/** The cluster cannot notice that a resource without a monitor has died, so the operator reports that one as failed. */
+const failureOf = ({ facts }: Stage, subject = ''): 'resource-dies' | 'fail' =>
+  facts.primitives.get(subject)?.monitored ? 'resource-dies' : 'fail'
+
+function sickDisk(r: Random, at: number, on: readonly string[], ms: number, usual: Fault['kind']): Fault {
+  const kind = r.chance(0.4) ? usual : r.pick(diskKinds)
+  return { at, kind, on, ms, ...(kind === 'disk-slow' && { amount: r.pick([2, 5, 10]) }) }
+}
+
+/** A resource fails over while one node has a sick disk, which an earlier change may have revealed. */
+const failoverBesideSickDisk: Episode = (r, at, stage) => {
+  const holder = { ...nodeOf(r, stage, promotable(r, stage)), aim: 'primary' } as const
+  const dies = failureOf(stage, holder.subject)
+  const kind = r.pick([dies, dies, dies, 'power-off', 'standby'] as const)
+  return [
+    sickDisk(r, at, anyNode(r, stage), r.between(15_000, 40_000), 'disk-read-only'),
+    ...(r.chance(0.8) ? [edit(r, at + 500, stage)] : []),
+    { at: at + r.between(1000, 6000), kind, ...holder, ms: kind === dies ? 0 : r.between(10_000, 30_000) },
+  ]
+}
+
+/** A daemon dies during a slow action, most often on a sick disk, and is soon back. */
+const deathInAction: Episode = (r, at, stage) => {
+  const subject = promotable(r, stage)
+  const action = stage.facts.primitives.get(subject)?.promotable
+    ? r.pick(['promote', 'promote', 'demote'] as const)
+    : r.pick(['start', 'stop'] as const)
+  // Only the next monitor shows that a resource has died.
+  const ms = r.between(12_000, 25_000)
+  const kind = r.pick([failureOf(stage, subject), 'fail'] as const)
+  return [
+    { at, kind: 'agent-slow', action, subject, on: stage.names, late: r.chance(0.8), ms },
+    ...(r.chance(0.8) ? [sickDisk(r, at, stage.names, ms, 'disk-full')] : []),
+    { at: at + 500, kind, subject, on: anyNode(r, stage), aim: 'primary', ms: 0 },
+    { at, kind: 'kill', unit: 'node', on: anyNode(r, stage), when: action, aim: 'emitter', ms: r.between(100, 1500) },
+  ]
+}
+
 const everyday: readonly Episode[] = [
   command,
   command,
@@ -249,7 +305,7 @@ const everyday: readonly Episode[] = [
   failure,
   workInMaintenance,
 ]
-const mishaps: readonly Episode[] = [fullDisk, powerLoss, rejoin]
+const mishaps: readonly Episode[] = [fullDisk, powerLoss, rejoin, failoverBesideSickDisk]
 const disasters: readonly Episode[] = [
   ...[interruptedMove, interruptedMove, interruptedMove, interruptedFencing, interruptedFencing, interruptedChange],
   ...[
@@ -263,20 +319,29 @@ const disasters: readonly Episode[] = [
     rejoin,
     attributeAtLoss,
     failure,
+    failoverBesideSickDisk,
+    deathInAction,
   ],
 ]
 
+/** Draws a failover of a promoted instance on sick disks, if the cluster has such an instance. */
+export function drawSickFailover(r: Random, at: number, stage: Stage): Fault[] {
+  const hasRoles = stage.names.length > 1 && [...stage.facts.primitives.values()].some(one => one.promotable)
+  return hasRoles ? r.pick([failoverBesideSickDisk, deathInAction])(r, at, stage) : []
+}
+
 /** Draws one episode of any kind. */
 export function drawEpisode(r: Random, at: number, stage: Stage): Fault[] {
+  if (stage.names.length > 3 && r.chance(0.4)) return cutTogether(r, at, stage)
   return stage.facts.primitives.size > 0 ? r.pick(disasters)(r, at, stage) : []
 }
 
 /** Draws an ordinary day: many commands, of which most find the cluster idle, and few faults or none. */
-export function drawDay(r: Random, stage: Stage, duration: number): Fault[] {
+export function drawDay(r: Random, stage: Stage, duration: number, swarm: Swarm): Fault[] {
   const faults: Fault[] = []
   const share = r.pick([0, 0.15, 0.3])
   for (let at = r.between(8000, 12_000); at < duration && stage.facts.primitives.size > 0; ) {
-    const episode = r.pick(r.chance(share) ? mishaps : everyday)(r, at, stage)
+    const episode = swarm.fitting(() => r.pick(r.chance(share) ? mishaps : everyday)(r, at, stage))
     faults.push(...episode)
     const end = Math.max(at, ...episode.map(one => one.at + (one.ms ?? 0)))
     at = r.chance(0.2) ? at + r.between(0, 1500) : r.pick([at, end]) + r.between(4000, 8000)

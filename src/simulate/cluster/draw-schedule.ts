@@ -3,19 +3,22 @@ import type { Random } from '../../core/random.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { type CibFacts, edits } from './cib.ts'
 import { drawDelays } from './draw-delays.ts'
-import { drawDay, drawEpisode, type Stage } from './draw-episodes.ts'
+import { drawDay, drawEpisode, drawSickFailover } from './draw-episodes.ts'
+import { actions, drawFault, type Targets } from './draw-fault.ts'
 import { drawLifeCycle } from './draw-life-cycle.ts'
-import { drawMemberChanges } from './draw-member-changes.ts'
+import { drawFounding, drawMemberChanges } from './draw-member-changes.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
 import { drawStorageFaults } from './draw-storage.ts'
+import { drawStorm } from './draw-storm.ts'
 import { drawTexts, overwritesText } from './draw-texts.ts'
 import { drawTrouble } from './draw-trouble.ts'
 import { drawPlanErrors } from './plan-errors.ts'
-import { type Fault, isDaemonFault, type Kind, kinds, type Trigger } from './schedule.ts'
+import { type Fault, type Kind, kinds, type Trigger } from './schedule.ts'
 import { arbitrator, namesIn, replica, type Setup, type SiteSetup, satelliteName } from './setup.ts'
+import { drawSwarm, type Swarm } from './swarm.ts'
 import { drawClockSteps } from './wrong-clocks.ts'
 
-/** Sets of fault kinds that interact. A seed's swarm consists of most of one set and a random subset of all kinds. */
+/** Sets of fault kinds that interact. A mix consists of most of one set and a random subset of all kinds. */
 const mixes: readonly (readonly Kind[])[] = [
   ['replace', 'replace', 'partition', 'power-off'],
   ['replace', 'standby', 'power-off', 'state-lost', 'state-stale'],
@@ -31,39 +34,48 @@ const ticketMixes: readonly (readonly Kind[])[] = [
   ['partition', 'agent-hangs', 'replace', 'resource-dies'],
 ]
 const commonTriggers: readonly Trigger[] = ['Regular', 'Serving', 'Execute', tags.CallFenceAgent, 'Revised']
-const actions = ['probe', 'probe', 'start', 'start', 'stop', 'stop', 'stop', 'monitor', 'notify', 'promote', 'demote']
+const preludeTime = 24_000
 
-/** The possible targets of the faults at one site. */
-interface Targets extends Stage {
-  /** The machine names of every site. */
-  readonly sites: readonly (readonly string[])[]
-  /** About half of the faults target this machine, so that their effects combine. */
-  readonly victim: string
-}
-
-/** Draws an ordinary day, a few episodes, or a swarm of faults. */
+/** Draws an ordinary day, a storm, a few episodes, or a mix of faults. Only the kinds in the seed's swarm occur. */
 export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[], duration: number): Fault[] {
   const sites = setup.sites.map(namesIn)
   const targets = sites.map(
     (names, i): Targets => ({ sites, names, facts: facts[i] as CibFacts, victim: r.pick(names) }),
   )
   const main = targets[0] as Targets
-  const on = main.names.slice(0, 1)
-  const faults = main.facts.tickets.map((subject): Fault => ({ at: 3000, kind: 'grant', on, subject, ms: 0 }))
+  const swarm = drawSwarm(r.fork(1000))
+  const founding = drawFounding(r.fork(1001), setup, main)
+  const memberChanges = drawMemberChanges(r.fork(102), setup, duration)
+  // Only a calm site shows that a step of the operator does harm by itself.
+  const hasSteps = [...founding, ...memberChanges].some(
+    one => one.kind === 'edit-members' || one.kind === 'grant-by-hand',
+  )
+  if (hasSteps && r.chance(0.35)) return admissible(setup, [...founding, ...memberChanges])
+  const faults: Fault[] = []
   // A user's cluster has an ordinary day in some of its seeds.
-  if (setup.ordinaryDay ?? r.chance(0.2)) faults.push(...drawDay(r, main, 1.5 * duration))
-  else if (!setup.satellites && r.chance(0.6)) faults.push(...drawEpisodes(r, setup, main, duration))
-  else faults.push(...drawSwarm(r, setup, targets, duration))
+  if (setup.ordinaryDay ?? r.chance(0.2)) faults.push(...drawDay(r, main, 1.5 * duration, swarm))
+  else if (r.chance(setup.booth ? 0.35 : 0.6)) faults.push(...drawStorm(r, setup, targets, duration, swarm))
+  else if (!setup.satellites && r.chance(0.65)) faults.push(...drawEpisodes(r, setup, main, duration, swarm))
+  else faults.push(...drawMix(r, setup, targets, duration, swarm))
+  if (r.chance(0.6))
+    faults.push(...drawRegistry(r.fork(1), setup, duration), ...drawSiteFaults(r.fork(4), setup, duration))
+  if (r.chance(0.6)) faults.push(...drawDrains(r.fork(5), setup, duration))
+  if (setup.satellites)
+    faults.push(...drawSatellites(r.fork(2), setup, duration), ...drawOnRemotes(r.fork(3), setup, main, duration))
   const last = Math.max(10_000, ...faults.map(one => one.at))
   for (const [i, site] of setup.sites.entries()) faults.push(...drawRingFaults(r.fork(10 + i), site, last))
   for (const site of setup.sites) faults.push(...drawStorageFaults(r.fork(20), site, duration))
   faults.push(...drawLifeCycle(r.fork(30), setup, faults, duration))
   faults.push(...drawDelays(r.fork(103), setup, faults))
   faults.push(...drawTrouble(r.fork(50), setup, duration))
-  faults.push(...drawMemberChanges(r.fork(102), setup, duration))
   faults.push(...drawPlanErrors(r.fork(60), setup, faults), ...drawClockSteps(r.fork(61), setup, faults))
   faults.push(...drawTexts(r.fork(104), setup, duration))
-  return admissible(setup, faults)
+  const allowed = faults.filter(one => swarm.has(one.kind))
+  // Other faults would end the failover before it has done harm, so they wait for it.
+  const prelude =
+    !setup.booth && duration > preludeTime && r.chance(0.5) ? swarm.fitting(() => drawSickFailover(r, 6000, main)) : []
+  const later = prelude.length > 0 ? allowed.map(one => ({ ...one, at: one.at + preludeTime })) : allowed
+  return admissible(setup, [...founding, ...memberChanges, ...prelude, ...later])
 }
 
 /** Draws reloads, failures of one link, and losses of the quorum device. The other link never fails, so no node is cut off. */
@@ -94,46 +106,41 @@ export function admissible(setup: Setup, faults: readonly Fault[]): Fault[] {
     .sort((a, b) => a.at - b.at)
 }
 
-function drawEpisodes(r: Random, setup: Setup, main: Targets, duration: number): Fault[] {
+function drawEpisodes(r: Random, setup: Setup, main: Targets, duration: number, swarm: Swarm): Fault[] {
   const faults: Fault[] = []
   for (let [at, left] = [r.between(6000, 12_000), r.between(1, 4)]; left > 0 && at < duration; left--) {
-    faults.push(...(setup.booth ? drawSiteEpisode(r, at + 8000, setup) : drawEpisode(r, at, main)))
+    faults.push(...swarm.fitting(() => (setup.booth ? drawSiteEpisode(r, at + 8000, setup) : drawEpisode(r, at, main))))
     at += r.between(0, r.pick([5000, 25_000]))
     if (setup.booth) left--
   }
   return faults
 }
 
-/** Swarm testing: each seed uses a few kinds often, which reaches states that a mix of all kinds hardly does. */
-function drawSwarm(r: Random, setup: Setup, targets: readonly Targets[], duration: number): Fault[] {
+/** Draws a few kinds often, which reaches states that a mix of all kinds hardly does. */
+function drawMix(r: Random, setup: Setup, targets: readonly Targets[], duration: number, swarm: Swarm): Fault[] {
   const main = targets[0] as Targets
   const share = r.pick([0, 0, 0.1, 0.4])
   const mix = r.pick(setup.booth ? ticketMixes : mixes).filter((_, i) => i === 0 || r.chance(0.7))
-  const swarm = [...mix, ...kinds.filter(() => r.chance(share))]
+  const chosen = [...mix, ...kinds.filter(() => r.chance(share))]
   const faults = drawBackground(r, main, duration)
   // Short gaps interrupt the recovery from the previous fault. Long gaps let it complete.
   const longGap = r.pick([12_000, 25_000, 50_000])
   const gap = (): number => r.between(0, r.pick([20, 1000, 5000, longGap, longGap]))
   const triggered = r.pick([0, 0.2, 0.5])
   for (let at = r.between(r.pick([0, 8000, 8000]), 15_000); at < duration; at += gap()) {
-    const drawn = drawFault(r, at, r.pick(swarm), r.chance(0.6) ? main : r.pick(targets))
+    const drawn = swarm.fitting(() => drawFault(r, at, r.pick(chosen), r.chance(0.6) ? main : r.pick(targets)))
     const when = r.chance(triggered) && { when: r.pick(commonTriggers) }
     faults.push(...drawn.map(one => ({ ...one, ...when })))
   }
   for (const fault of [...faults])
     faults.push(...drawRelatedFaults(r, fault, targets.find(one => one.names.includes(fault.on[0] ?? '')) ?? main))
-  faults.push(...drawRegistry(r.fork(1), setup, duration))
-  faults.push(...drawSatellites(r.fork(2), setup, duration))
-  faults.push(...drawOnRemotes(r.fork(3), setup, main, duration))
-  faults.push(...drawSiteFaults(r.fork(4), setup, duration), ...drawDrains(r.fork(5), setup, duration))
   return faults
 }
 
-/** The checks of CIB changes follow each site's own versions, so only `edit` may change a replicated resource. */
+/** The checks of CIB changes follow each site's own versions, so no whole CIB may change a replicated resource. */
 function editsReplicated({ booth }: Setup, { kind, subject }: Fault): boolean {
-  return (
-    booth?.replicated === true && ['replace', 'maintenance'].includes(kind) && ['shop', replica].includes(subject ?? '')
-  )
+  if (!booth?.replicated) return false
+  return kind === 'rollback' || (['replace', 'maintenance'].includes(kind) && ['shop', replica].includes(subject ?? ''))
 }
 
 /** The ban of DRBD's handler is lost if the operator replaces the whole CIB, or with the state folders. */
@@ -161,11 +168,11 @@ function drawSatellites(r: Random, { satellites, sites }: Setup, duration: numbe
   const faults: Fault[] = []
   const parents = sites.slice(0, 1).flatMap(namesIn)
   for (let at = r.between(3000, 20_000); satellites && at < duration; at += r.between(0, 20_000)) {
-    const kind = r.pick(['kill', 'sigterm', 'sigstop', 'power-off', 'partition', 'move-satellites'] as const)
+    const kind = r.pick(['kill', 'sigterm', 'sigstop', 'pause', 'power-off', 'partition', 'move-satellites'] as const)
     const [ms, on] = [r.between(100, 25_000), [satelliteName(r.between(0, satellites.count - 1))]]
     if (kind === 'move-satellites')
       faults.push({ at, kind, ms, on: [r.pick(parents)], action: r.pick(['drain', 'rebalance']) })
-    else faults.push({ at, kind, ms, on, ...(kind !== 'power-off' && kind !== 'partition' && { unit: 'node' }) })
+    else faults.push({ at, kind, ms, on, ...(kind.startsWith('sig') || kind === 'kill' ? { unit: 'node' } : {}) })
   }
   return faults
 }
@@ -222,76 +229,4 @@ function drawBackground(r: Random, { sites, names, victim }: Targets, duration: 
     [0.08, { at: 0, on: names, kind: 'agent-fails', action: 'notify' }],
   ]
   return chances.flatMap(([chance, fault]) => (r.chance(chance) ? [fault] : []))
-}
-
-function drawFault(r: Random, at: number, kind: Kind, { sites, names, facts, victim }: Targets): Fault[] {
-  const members = [...sites.map(one => one[0] as string), arbitrator]
-  const hitsBooth = sites.length > 1 && r.chance(0.65)
-  // A ticket fails over only after half a minute.
-  const drawLength = (): number =>
-    hitsBooth && r.chance(0.4) ? r.between(30_000, 60_000) : r.between(100, r.pick([2000, 10_000, 30_000, 60_000]))
-  const lasting = (): Pick<Fault, 'ms'> => (r.chance(0.25) ? {} : { ms: drawLength() })
-  const node = r.pick([victim, r.pick(names)])
-  const machine = hitsBooth ? r.pick([names[0] as string, r.pick(members)]) : node
-  const one = { at, kind, on: [machine], ms: drawLength() }
-  const inSite = { ...one, on: [node] }
-  const oneOrAll = { ...one, on: r.pick([names, [node]]) }
-  const unit = isDaemonFault(one) && { unit: hitsBooth ? ('booth' as const) : ('node' as const) }
-  const resources = [...facts.primitives].filter(([, { monitored }]) => monitored || kind !== 'resource-dies')
-  const withResource = (fault: Fault): Fault[] =>
-    resources.length > 0 ? [{ ...fault, subject: r.pick(resources)[0] }] : []
-  switch (kind) {
-    case 'kill':
-    case 'sigterm':
-    case 'power-off': {
-      const targets = !hitsBooth && r.chance(0.25) ? names : [machine]
-      return targets.map(name => ({ at, kind, on: [name], ...unit, ...lasting() }))
-    }
-    case 'state-stale':
-      // The assumptions allow a booth member to lose its state, but not to revert to an older one.
-      return [{ ...inSite, unit: 'node', amount: r.between(1, 40) }]
-    case 'clock-step':
-      return [{ ...one, amount: r.pick([-1, 1]) * r.pick([2, 30, 3600]) }]
-    case 'partition':
-      if (hitsBooth) return [{ ...one, on: sites.find(site => site.includes(machine)) ?? [machine] }]
-      return [{ ...one, on: names.filter(name => name === machine || (names.length > 3 && r.chance(0.3))) }]
-    case 'one-way-cut': {
-      const others = (hitsBooth ? members : names).filter(name => name !== machine)
-      return others.length > 0 ? [{ ...one, on: [machine, r.pick(others)] }] : []
-    }
-    case 'packet-loss':
-      return [{ ...one, amount: r.pick([2, 10, 40]) }]
-    case 'agent-fails':
-    case 'agent-slow':
-    case 'agent-hangs': {
-      const fault = { ...oneOrAll, action: r.pick(actions), ms: r.pick([drawLength(), 45_000]) }
-      return r.chance(0.5) ? [fault] : withResource(fault)
-    }
-    case 'fencing-fails':
-    case 'fencing-slow':
-      return [r.chance(0.5) ? { ...one, on: names } : { at, kind, on: [node] }]
-    case 'resource-dies':
-      return withResource({ ...oneOrAll, ms: 0 })
-    case 'replace':
-      return withResource({ ...(names.length === 2 ? oneOrAll : inSite), ms: 0, action: r.pick(edits) })
-    case 'cleanup':
-      return withResource({ ...inSite, ms: 0 })
-    case 'confirm-fenced':
-      return [{ ...one, on: names, ms: 0 }]
-    case 'standby':
-      return [r.chance(0.5) ? inSite : { at, kind, on: [node] }]
-    case 'maintenance': {
-      const fault = { ...inSite, ms: r.between(1000, 40_000), action: r.pick(['cluster', 'node', 'resource']) }
-      return fault.action === 'resource' ? withResource(fault) : [fault]
-    }
-    case 'grant':
-    case 'revoke': {
-      if (facts.tickets.length === 0) return []
-      const command = { at, kind, on: names.slice(0, 1), subject: r.pick(facts.tickets), ms: 0 }
-      const grant: Fault = { ...command, kind: 'grant', on: r.pick(sites).slice(0, 1) }
-      return kind === 'grant' ? [grant] : [command, { ...grant, at: at + drawLength() }]
-    }
-    default:
-      return [{ ...one, ...unit }]
-  }
 }

@@ -91,7 +91,7 @@ export function drawSetup(r: Random): Setup {
   // A floating member needs a lease that outlasts its move. In a long lease, the drift of clocks adds up.
   const expire = floating ? 20 : brief && registry.chance(0.3) ? 40 : 10
   const conf = geo ? readBoothConf(boothConf({ expire, brief, handler, manual }), 'booth.conf').conf : undefined
-  const changes = geo && !manual && r.fork(102).chance(0.3)
+  const changes = geo && !manual && r.fork(102).chance(0.45)
   const upgrades = changing ? undefined : drawUpgrades(r.fork(40), sites)
   const features = Object.entries({
     'ordinary day': ordinaryDay,
@@ -251,10 +251,16 @@ function drawResources(
   { geo, ordinaryDay, dependents }: TicketSetup,
   transientScores: boolean,
 ): Tag[] {
+  // An agent that is called without parameters acts on this resource.
+  const withDefaults = r.fork(2).pick(['mail', 'worker'])
   const stopTimeouts = geo ? [10, 20, 60, 60] : [10, 20, 20, 200]
   const primitive = (id: string, roles: readonly (string | undefined)[] = [undefined]): Tag => {
     const monitors = roles.map((role, i) => tag('op', { id: `${id}-${i}`, name: 'monitor', interval: 10 + i, role }))
     return tag('primitive', { id, class: 'ocf', provider: 'simulated', type: r.pick(['Service', 'Reloading']) }, [
+      ...(id === withDefaults ? [] : [pairs('instance_attributes', `${id}-own`, { service: id })]),
+      ...(id === 'db' && !geo && r.fork(1).chance(0.8)
+        ? [pairs('instance_attributes', 'db-replication', { records_primary: 'true' })]
+        : []),
       ...(id === 'db' && transientScores ? [pairs('instance_attributes', id, { sets_score: 'true' })] : []),
       ...(!geo && r.chance(0.3) ? [pairs('instance_attributes', `${id}-state`, { sets_attribute: 'true' })] : []),
       ...(roles.length === 1 && r.chance(0.4)

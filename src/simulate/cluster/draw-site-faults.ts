@@ -1,4 +1,5 @@
 import type { Random } from '../../core/random.ts'
+import { pauseModes } from './pauses.ts'
 import type { Fault } from './schedule.ts'
 import { arbitrator, namesIn, type Setup } from './setup.ts'
 
@@ -161,10 +162,21 @@ const isolation: Sequence = (r, at, { primary, backup }) => [
     : []),
 ]
 
+/** The owner's machines are paused for longer than a lease, and the service may not survive that. */
+const pausedOwner: Sequence = (r, at, { primary }) => {
+  const ms = r.between(50_000, 110_000)
+  return [
+    { at, kind: 'pause', action: r.pick(pauseModes), on: r.pick([primary, primary, member(primary)]), ms },
+    ...(r.chance(0.6)
+      ? [{ at: at + ms - 1, kind: 'resource-dies', subject: 'shop', on: primary, ms: 0 } as const]
+      : []),
+  ]
+}
+
 /** Draws one sequence for two sites, of which the first has been granted the ticket. */
 export function drawSiteEpisode(r: Random, at: number, { sites }: Setup): Fault[] {
   const [primary = [], backup = []] = sites.map(namesIn)
-  const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck]
+  const handovers = [slowHandover, slowHandover, slowHandover, cutWhileStuck, pausedOwner, pausedOwner]
   const splits = [rivalGrant, isolation, isolation, shiftingMajority, shiftingMajority, shiftingMajority]
   return r.pick([...handovers, ...splits, r.pick([upgrade, rebootWithoutNodes, shutdown, missedCommands])])(r, at, {
     primary,

@@ -1,16 +1,22 @@
+import { successorsProtocol } from '../../../gen/cluster/versions.ts'
 import type { Random } from '../../core/random.ts'
 import { layoutEdits } from './layouts.ts'
 import type { Fault, Kind } from './schedule.ts'
-import { namesIn, type Setup } from './setup.ts'
+import { namesIn, oldestIn, type Setup } from './setup.ts'
 
-/** At some single sites, two operators keep further resources in a text. An earlier release stops deleted resources in no order. */
+/** At some single sites, two operators keep further resources in a text. An earlier release starts renamed resources too early. */
 export function withTexts(r: Random, setup: Setup): Setup {
-  const isPlain = !setup.booth && !setup.upgrades && !setup.troubled && !setup.spares && !setup.sites[0]?.hasDrbd
+  const isPlain =
+    !setup.booth &&
+    oldestIn(setup) >= successorsProtocol &&
+    !setup.troubled &&
+    !setup.spares &&
+    !setup.sites[0]?.hasDrbd
   return isPlain && r.chance(0.35) ? { ...setup, texts: true, summary: `${setup.summary}; a text` } : setup
 }
 
-/** These commands replace the whole CIB by one that lacks the resources of the text. */
-const replacing: readonly Kind[] = ['replace', 'old-export', 'maintenance']
+/** These commands replace the whole CIB by one that may lack the resources of the text. */
+const replacing: readonly Kind[] = ['replace', 'old-export', 'maintenance', 'rollback']
 
 export function overwritesText({ texts }: Setup, { kind }: Fault): boolean {
   return texts === true && replacing.includes(kind)

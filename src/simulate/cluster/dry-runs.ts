@@ -116,7 +116,11 @@ export function watchDryRuns(
     unanswered++
     try {
       if (previewed) await preview(machine, previewed)
-      return await request(world, machine, 'node', body)
+      const answer = await request(world, machine, 'node', body)
+      // The dry run then says "No change", and shows the plan of the next recheck. With some CIBs, every plan restarts a resource.
+      if ((answer as Pick<Prediction, 'warnings'> | null)?.warnings?.includes('the patch changes nothing'))
+        tell({ kind: 'Interfered' })
+      return answer
     } catch (error) {
       tell({ kind: 'Interfered' })
       throw error

@@ -3,6 +3,7 @@ import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
 import { request } from './system.ts'
+import { keptTrial } from './testing/kept-run.ts'
 import { seedOf } from './testing/seeds.ts'
 
 const spec = await shippedSpec()
@@ -142,9 +143,9 @@ test('without the rules for these returns, each unfences a node that runs the re
   for (const name of Object.keys(returns).slice(0, 3))
     expect(unfencesEarly((await playReturn(name, machines)).log), name).toBe(true)
   // In this trial an urgent transition plans no stop that would delay the unfencing.
-  const urgent = drawTrial({ spec: machines }, 861_297)
+  const urgent = keptTrial('urgent-unfencing', machines)
   expect((await runSchedule(urgent, urgent.faults)).violation?.property).toBe('once')
-  expect((await runSchedule(drawTrial({ spec }, 861_297), urgent.faults)).violation).toBeUndefined()
+  expect((await runSchedule({ ...urgent, spec }, urgent.faults)).violation).toBeUndefined()
 }, 300_000)
 
 test('a daemon that restarts before it is fenced keeps its resource running', async () => {
@@ -203,7 +204,7 @@ test.each([
 })
 
 test('a ring of the previous protocol that has lost its CIB is upgraded, and then given one', async () => {
-  const [trial, lines] = [drawTrial({ spec }, 887_170), []]
+  const [trial, lines] = [keptTrial('lost-cib-before-upgrade', spec), []]
   expect((await runSchedule(trial, trial.faults, line => lines.push(line))).violation).toBeUndefined()
   expect(lines.join('\n')).toContain('upgrade all members and load the right one')
 })

@@ -3,14 +3,19 @@ import { closePath, openPath, sharesRing } from './fabric.ts'
 import type { Behaviour, Steps } from './resource-agent.ts'
 import { writeMessage } from './sbd.ts'
 import { bothSupplies, type PowerSwitch } from './setup.ts'
-import { faultOn, type Machine, report, type Site, setPower, violate, type World } from './world.ts'
+import { faultOn, type Machine, type Process, report, type Site, setPower, violate, type World } from './world.ts'
 
 const [ok, failed, isOff] = [{ code: 0 }, { code: 1 }, { code: 2 }]
 /** The delay after which the operator powers on a machine that fencing has left off. */
 const manualBootDelay = 30_000
 
 /** A fence agent on `machine`, and the power or storage switch behind it. */
-export function fenceAgent(world: World, machine: Machine, { file, input = '' }: Program, timeout: number): Behaviour {
+export function fenceAgent(
+  world: World,
+  { machine }: Process,
+  { file, input = '' }: Program,
+  timeout: number,
+): Behaviour {
   const { r } = machine
   const site = machine.site as Site
   const parameters = new Map([...input.matchAll(/^(.*?)=(.*)$/gm)].map(([, name, value]) => [name, value]))
@@ -55,14 +60,15 @@ export function fenceAgent(world: World, machine: Machine, { file, input = '' }:
     yield r.between(20, longest)
     return ok
   }
-  return { recurring: action === 'monitor', steps: steps() }
+  return { recurring: action === 'monitor', onlyReads: !['on', 'off', 'reboot'].includes(action), steps: steps() }
 }
 
 function switchPower(world: World, target: Machine, device: PowerSwitch | undefined, to: 'on' | 'off'): void {
   const { switchedOff, notBefore, r } = target
+  const delay = 1000 * (faultOn(world, target, 'boot-slow')?.amount ?? 0)
   for (const supply of device?.supplies ?? bothSupplies)
     if (to === 'off') switchedOff.add(supply)
-    else if (switchedOff.delete(supply)) notBefore.boot = world.clock.now() + r.between(1000, 15_000)
+    else if (switchedOff.delete(supply)) notBefore.boot = world.clock.now() + r.between(1000, 15_000) + delay
   if (switchedOff.size < bothSupplies.length) return
   notBefore.boot = world.clock.now() + manualBootDelay
   setPower(world, target, false)

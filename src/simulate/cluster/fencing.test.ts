@@ -33,7 +33,7 @@ test.each(['kill', 'partition', 'sigstop'])('a node that returns from %s during 
 })
 
 test('a node that returns between two tries of its device is spared', async () => {
-  const failing = { at: 20_000, kind: 'fencing-fails', on: ['a1', 'a2'], ms: 7200 }
+  const failing = { at: 20_000, kind: 'fencing-fails', on: ['a1', 'a2'], ms: 8000 }
   const log = await play({ pcmk_reboot_retries: 20, pcmk_off_retries: 20 }, kill, failing)
   expect(log).toContain('could not fence a3: it has returned')
   expect(log).not.toContain('a3: [is off]')

@@ -4,6 +4,7 @@ import { rec } from '../../core/value.ts'
 import { doubt } from './conditions.ts'
 import { plantForeignState } from './foreign-state.ts'
 import type { Operator } from './operator.ts'
+import { pauseMachine, stopProcess } from './pauses.ts'
 import { editMembers } from './registry-files.ts'
 import { type Fault, faultText, triggers } from './schedule.ts'
 import { whenRunning } from './system.ts'
@@ -13,7 +14,6 @@ import {
   type Instance,
   type Machine,
   memberOf,
-  type Process,
   setInstance,
   setPower,
   type World,
@@ -51,6 +51,7 @@ function aimed(world: World, { aim, ...fault }: Fault, emitter?: Machine): Fault
     peer: [(one: Machine) => one !== emitter],
     // Half of the faults prefer the promoted instance of a clone.
     holder: [(one: Machine) => held(one)?.promoted && given.index % 2 === 0, held],
+    primary: [(one: Machine) => held(one)?.promoted, held],
   }[aim]
   const candidates = [given, ...given.site.machines]
   const [found = given] = tests.flatMap(test => candidates.filter(test))
@@ -70,6 +71,7 @@ export function inject(world: World, operator: Operator, fault: Fault): () => vo
   applyNetworkFaults(world)
   return () => {
     if (!world.faults.delete(fault)) return
+    world.pastFaults.set(fault, world.clock.now())
     if (fault.ms !== 0) world.log('schedule', `end of ${faultText(fault)}`)
     applyNetworkFaults(world)
     for (const end of ends) end?.()
@@ -90,9 +92,9 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       process.terminating = true
       return void whenRunning(process, () => process.daemon?.stop())
     case 'sigstop':
-      if (!process || process.stopped) return undefined
-      process.stopped = []
-      return () => resume(world, process)
+      return stopProcess(world, process)
+    case 'pause':
+      return pauseMachine(world, machine, fault.action)
     case 'state-lost':
     case 'state-stale':
     case 'state-torn':
@@ -132,12 +134,6 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
     default:
       return operator.command(fault, machine)
   }
-}
-
-function resume({ clock }: World, process: Process): void {
-  for (const action of process.stopped ?? []) clock.at(clock.now(), () => whenRunning(process, action))
-  process.stopped = undefined
-  process.machine.resumedAt = clock.now()
 }
 
 function applyNetworkFaults({ net, faults, machines }: World): void {

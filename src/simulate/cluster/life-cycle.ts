@@ -2,11 +2,10 @@ import { isIP } from 'node:net'
 import type { Planned } from '../../../gen/cluster/messages.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
 import { nameIn } from '../../runtime/resources/cluster.ts'
-import type { Contact } from './contact.ts'
 import { clusterAt, replicatorAt } from './daemon-state.ts'
 import { foreignResource } from './foreign-state.ts'
 import type { Fault } from './schedule.ts'
-import { whenRunning } from './system.ts'
+import { request, whenRunning } from './system.ts'
 import {
   endProcess,
   folders,
@@ -19,7 +18,7 @@ import {
   type World,
 } from './world.ts'
 
-/** The operator's procedures that add, remove, rename and replace a node. Each begins in a whole cluster, and any fault may follow. */
+/** The operator's procedures that add, remove, rename and replace a node. Each begins at any moment, whatever is down then. */
 export interface LifeCycle {
   /** Queues the procedure, if the fault is one. */
   readonly request: (fault: Fault) => void
@@ -29,16 +28,20 @@ export interface LifeCycle {
 }
 
 const retryMs = 20_000
+const reloadRetryMs = 5000
 
 /** Yields until the next tick. */
 type Procedure = Generator<void, void>
 
-export function runLifeCycle(world: World, contact: Contact): LifeCycle {
+export function runLifeCycle(world: World): LifeCycle {
   const site = world.sites[0] as Site
   const queue: Procedure[] = []
   const unused = new Set(world.machines.filter(one => one.retired))
   /** A machine that has lost its id while it may still run resources. */
   let abandoned: Machine | undefined
+  /** The daemons that have yet to accept the latest corosync.conf. */
+  const outdated = new Set<Process>()
+  let reloadedAt = 0
   const entryOf = ({ nodeid, name }: Machine): NodeConf => ({ id: nodeid, name, address: `10.0.1.${nodeid}`, votes: 1 })
 
   function* until(condition: () => boolean): Procedure {
@@ -55,7 +58,27 @@ export function runLifeCycle(world: World, contact: Contact): LifeCycle {
   function reload(): void {
     for (const { processes } of site.machines) {
       const process = processes.get('node')
-      if (process) whenRunning(process, () => void process.daemon?.reload())
+      if (process) outdated.add(process)
+    }
+    reloadOutdated()
+  }
+
+  function reloadOutdated(): void {
+    reloadedAt = world.clock.now()
+    for (const process of outdated)
+      if (!process.alive) outdated.delete(process)
+      else
+        request(world, process.machine, 'node', { do: 'reload' }).then(
+          () => outdated.delete(process),
+          () => undefined,
+        )
+  }
+
+  /** The operator repeats a reload that was refused, until its obstacle has gone. */
+  function* finishReloads(): Procedure {
+    while ([...outdated].some(one => one.alive)) {
+      if (world.clock.now() - reloadedAt >= reloadRetryMs) reloadOutdated()
+      yield
     }
   }
 
@@ -81,9 +104,12 @@ export function runLifeCycle(world: World, contact: Contact): LifeCycle {
 
   function* shutDown(old: Machine): Procedure {
     old.retired = true
-    const process = old.processes.get('node') as Process
-    if (!process.terminating) whenRunning(process, () => process.daemon?.stop())
-    process.terminating = true
+    yield* until(() => old.processes.get('node')?.daemon !== undefined || !old.processes.has('node'))
+    const process = old.processes.get('node')
+    if (process && !process.terminating) {
+      process.terminating = true
+      whenRunning(process, () => process.daemon?.stop())
+    }
     yield* awaitRelease(old)
   }
 
@@ -105,7 +131,6 @@ export function runLifeCycle(world: World, contact: Contact): LifeCycle {
   }
 
   function* carryOut(fault: Fault): Procedure {
-    yield* until(() => contact.isRestored(site) && site.machines.every(one => replicatorAt(one)?.established))
     const old = site.machines.find(one => fault.on.includes(one.name))
     const next = [...unused].find(one => one.name === fault.subject)
     const others = site.machines.filter(one => one !== old)
@@ -120,6 +145,7 @@ export function runLifeCycle(world: World, contact: Contact): LifeCycle {
       commission(others)
       writeFiles(others)
     } else if (fault.kind !== 'add-node' && old && next?.nodeid === old.nodeid) yield* succeed(old, next, fault)
+    yield* finishReloads()
   }
 
   function checkPlan({ machine }: Process, { cluster }: Planned): void {

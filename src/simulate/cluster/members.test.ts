@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
+import { keptTrial } from './testing/kept-run.ts'
 
 const shipped = await shippedSpec()
 
@@ -44,7 +45,7 @@ test('a wiped site whose members were reloaded founds no second registry', async
   const like = (await simulatedMutants()).find(one => one.machine.name === 'RegistryMembers')
   const changes = [{ from: 'wasEdited := true', to: 'wasEdited := false' }]
   const violated = async spec => {
-    const trial = drawTrial({ spec }, 1_980_860_013)
+    const trial = keptTrial('wiped-site', spec)
     return (await runSchedule(trial, trial.faults)).violation?.property
   }
   expect(await violated(shipped)).toBeUndefined()

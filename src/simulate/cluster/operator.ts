@@ -1,11 +1,10 @@
 import type { Json } from '../../trace/values.ts'
 import { editedCib, type Version } from './cib.ts'
 import { isDoubted } from './conditions.ts'
-import { ticketAt } from './daemon-state.ts'
+import { hasGrant, replicatorAt, ticketAt } from './daemon-state.ts'
 import type { DryRuns } from './dry-runs.ts'
 import { createMarks, type Submit } from './marks.ts'
 import { holdersOf } from './oracle.ts'
-import { mayFoundSecondRegistry } from './registry-files.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
 import type { TextChecks } from './text-checks.ts'
@@ -19,7 +18,7 @@ export interface Operator {
   /** Loads the last CIB again, on a ring that has none of its own. */
   readonly supplyCib: (machine: Machine) => void
   readonly endMaintenance: (site: Site) => void
-  /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too. */
+  /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too, and nothing was rolled back. */
   readonly overwrote: (site: Site, serial: number) => boolean
   readonly version: (site: Site, serial: number) => Version
   /** Whether the answers prove that the machine is in standby. */
@@ -45,9 +44,10 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
     (site): Replacement => ({ site, serial: 0, maintenance: false, sent: -1, acknowledged: -1 }),
   )
   const standbys: { readonly machine: Machine; readonly on: boolean; readonly alone: boolean; done: boolean }[] = []
-  const restarted = new Set<Site | undefined>()
+  const [restarted, rolledBack] = [new Set<Site | undefined>(), new Set<Site | undefined>()]
   /** The member at which a manual ticket may currently be granted. */
   let manualOwner: Machine | undefined
+  let grantedByHand: Site | undefined
   let [revokedAt, grantedAt, grantSentAt, pending] = [-1, -1, -1, 0]
 
   const toNode: Submit = (machine, label, body) => attempt(machine, 'node', label, body)
@@ -89,8 +89,11 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
     if (await submit(machine, 'node', `change ${next.serial} of the CIB`, body)) next.acknowledged = clock.now()
   }
 
-  /** Only the operator prevents two owners of a manual ticket. It grants elsewhere only after a successful revoke at the owner. */
+  /** Only the operator prevents two owners of a manual ticket, unless the other member knows the owner and refuses. */
   async function setManualTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<void> {
+    const known = machine.site && ticketAt(machine.site)
+    if (kind === 'grant' && manualOwner && known?.leader && !known.granted && pending === 0)
+      return void (await submit(machine, 'booth', kind, { do: 'ticket-grant', ticket }))
     const at = manualOwner ?? machine
     if (kind === 'grant') manualOwner = at
     const sent = clock.now()
@@ -145,6 +148,34 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
     await submit(machine, 'node', `confirm-stopped ${resource} ${machine.name}`, body)
   }
 
+  /** A grant by hand needs `--force`, and no other site knows of it. The members are therefore used only once its resources are gone. */
+  function mayUseMembers(): boolean {
+    const site = grantedByHand
+    const isHeld = ([resource, role]: readonly [string, string]): boolean =>
+      holdersOf(site as Site, resource, role === 'Promoted').length > 0
+    if (
+      site &&
+      ticketAt(site) &&
+      !site.machines.some(hasGrant) &&
+      ![...(world.setup.booth?.dependents ?? [])].some(isHeld)
+    )
+      grantedByHand = undefined
+    return grantedByHand === undefined
+  }
+
+  function editResource(machine: Machine, action: string | undefined, primitive: string): void {
+    const resource = machine.site?.primitives.get(primitive)?.top
+    const node = action === 'ban' || action === 'move' ? machine.name : undefined
+    void submit(machine, 'node', `${action} ${resource}`, { do: 'resources-edit', action, resource, node })
+  }
+
+  async function rollBack(machine: Machine): Promise<void> {
+    const epoch = replicatorAt(machine)?.loaded.at(0)?.lineage.at(0)?.epoch ?? 0
+    if (epoch === 0) return
+    rolledBack.add(machine.site)
+    await submit(machine, 'node', `rollback to epoch ${epoch - 1}`, { do: 'cib-rollback', to: epoch - 1, epoch })
+  }
+
   function command(fault: Fault, machine: Machine): (() => void) | undefined {
     const { kind, subject = '', action, amount } = fault
     const node = machine.name
@@ -170,8 +201,20 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
         return void confirmStopped(machine, subject)
       case 'grant':
       case 'revoke':
-        if (kind === 'grant' && mayFoundSecondRegistry(world, machine)) return undefined
+        if (kind === 'grant' && !mayUseMembers()) return undefined
         return void (world.setup.booth?.manual ? setManualTicket : setTicket)(machine, kind, subject)
+      case 'grant-by-hand':
+        grantedByHand = machine.site
+        return void submit(machine, 'node', kind, { do: 'resources-ticket-by-hand', ticket: subject, action: 'grant' })
+      case 'fence':
+        return void submit(machine, 'node', `fence ${subject}`, { do: 'fence', node: subject })
+      case 'fail':
+        return void submit(machine, 'node', `fail ${subject}`, { do: 'resources-fail', resource: subject, node })
+      case 'resource-edit':
+        editResource(machine, action, subject)
+        return () => editResource(machine, action === 'disable' ? 'enable' : 'clear', subject)
+      case 'rollback':
+        return void rollBack(machine)
       case 'restart':
         restarted.add(machine.site)
         return void submit(machine, 'node', kind, { do: 'resources-restart', resource: subject, timeout: 30_000 })
@@ -180,7 +223,7 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
         return void submit(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
       }
       case 'bid': {
-        if (mayFoundSecondRegistry(world, machine)) return undefined
+        if (!mayUseMembers()) return undefined
         const body = { do: 'ticket-bid', ticket: subject, value: amount, failback: action === 'failback' }
         return void submit(machine, 'booth', kind, body)
       }
@@ -206,7 +249,7 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
     overwrote: (site, serial) => {
       const done = replacements.filter(one => one.site === site && one.acknowledged !== undefined)
       const since = done.find(one => one.serial === serial)?.acknowledged
-      return since !== undefined && done.some(one => one.sent > since)
+      return since !== undefined && !rolledBack.has(site) && done.some(one => one.sent > since)
     },
     version: (site, serial) => replacements.find(one => one.site === site && one.serial === serial) as Version,
     inStandby: machine => {

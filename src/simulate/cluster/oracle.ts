@@ -1,8 +1,10 @@
+import type { FencingOver } from '../../../gen/cluster/fencer.ts'
 import type { ActivationRefused } from '../../../gen/cluster/gate.ts'
 import type { ActiveOnceState, Role } from '../../../gen/cluster/properties.ts'
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
+import { nameIn } from '../../runtime/resources/cluster.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
 import { clusterAt } from './daemon-state.ts'
 import type { Spec } from './daemons.ts'
@@ -55,6 +57,8 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     watching?.sendSignal(rec(signal) as Named, at)
     const broken = watching?.broken()
     if (broken) violate(world, broken.property, `${text?.() ?? ''} (${broken.site})`)
+    // The run may continue after a known failure.
+    watching?.clear()
   }
   function sendToSite({ site, nodeid, name }: Machine, signal: object): void {
     sendSignal(site && local.get(site), signal, nodeid, () => `${name} reports ${signalText(signal)}`)
@@ -114,6 +118,8 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
         return signal => isDueToTrouble(world, signal as ActivationRefused) || sendToSite(machine, signal)
       if (kind === 'PlanFailed' || kind === 'PlansDiffer')
         return signal => isPlanted(machine, kind) || sendToSite(machine, signal)
+      if (kind === 'FencingOver' && world.setup.spares)
+        return signal => isOfPredecessor(world, machine, signal as FencingOver) || sendToSite(machine, signal)
       const monitored = siteSignals.has(kind) && (kind === 'Execute' || !world.satellites.includes(machine))
       return monitored ? signal => sendToSite(machine, signal) : undefined
     },
@@ -172,4 +178,11 @@ export function holdersOf(where: World | Site, resource: string, promoted: boole
   return [...where.machines, ...('remotes' in where ? where.remotes : [])].filter(
     ({ resources }) => resources.has(resource) && (!promoted || resources.get(resource)?.promoted),
   )
+}
+
+/** The monitors know machines by their ids. A fencer may still know an id by the name of an earlier machine, and has then found that off. */
+function isOfPredecessor({ machines }: World, fencer: Machine, { node }: FencingOver): boolean {
+  const cluster = clusterAt(fencer)
+  const named = machines.find(one => cluster && one.name === nameIn(cluster, node))
+  return named !== undefined && named.retired === true && !named.on
 }

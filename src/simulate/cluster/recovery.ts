@@ -7,6 +7,7 @@ import { definitionOf, serialOf } from './cib.ts'
 import {
   attributesWritten,
   clusterAt,
+  hasGrant,
   inMaintenance,
   isQuorate,
   isSettled,
@@ -30,19 +31,19 @@ interface Witnesses {
   readonly operator: Operator
   /** Whether the site's fence devices have to accept every node as a target. */
   readonly canFence: (site: Site) => boolean
+  readonly checkReplicas: (site: Site) => void
 }
 
 /** Whether the clusters have recovered as far as the remaining faults allow. With `overdue`, it is a violation if not. */
-export function hasRecovered(world: World, { oracle, operator, canFence }: Witnesses, overdue: boolean): boolean {
+export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolean): boolean {
+  const { oracle, operator, canFence, checkReplicas } = witnesses
   // `on-fail` and the gate may keep the troubled resource down until the operator has repaired it.
   if (world.setup.troubled && world.faults.size > 0) return true
   if (!overdue && cleansUpTrouble(world, operator)) return false
   const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site)))
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
-  const wanting = world.machines.find(one => replicatorAt(one)?.wantsCib && isQuorate(one))
-  if (wanting && replicatorAt(wanting)?.protocol === oldestProtocol) finishUpgrade(world)
-  else if (wanting && !operator.waiting()) operator.supplyCib(wanting)
+  supplyLostCib(world, operator)
   const busy = [...world.machines, ...world.sites.flatMap(site => site.remotes)].filter(
     one => !isIdle(world, one, sites.includes(one.site as Site)),
   )
@@ -69,6 +70,7 @@ export function hasRecovered(world: World, { oracle, operator, canFence }: Witne
     ].join('; ')
   })
   if (world.faults.size === 0) operator.checkMarks()
+  for (const site of sites.filter(oracle.quorumsIntersect)) checkReplicas(site)
   for (const site of sites)
     for (const machine of [...site.machines, ...site.remotes])
       checkChanges(world, operator, machine, oracle.quorumsIntersect(site))
@@ -138,9 +140,8 @@ interface ComparedCount extends ExpectedCount {
 function expectedCounts(world: World, sites: readonly Site[], mustBeOwned: boolean): ComparedCount[] {
   const repaired = world.faults.size === 0
   const manual = world.setup.booth?.manual === true
-  // A manual grant has no lease, so it stays in a cluster whose member is down. In the CIB's map, `true` means standby.
-  const hasGrant = (site: Site): boolean => site.machines.some(one => clusterAt(one)?.cib.tickets.get('shop') === false)
-  const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && hasGrant(site)))
+  // A manual grant has no lease, so it stays in a cluster whose member is down.
+  const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && site.machines.some(hasGrant)))
   // Only the site's own member restores a manual grant, and the operator may have deleted that member's resource.
   const owner =
     repaired && !(manual && (actual || !sites.every(ticketAt))) ? expectedOwner(sites, actual, mustBeOwned) : actual
@@ -196,4 +197,10 @@ function checkChanges(world: World, operator: Operator, machine: Machine, quorum
     if (definition !== definitionOf(operator.version(site, serial), primitive))
       violate(world, 'changeApplied', `${resource} on ${name} runs as in change ${definition}, not as in ${serial}`)
   }
+}
+
+export function supplyLostCib(world: World, operator: Operator): void {
+  const wanting = world.machines.find(one => replicatorAt(one)?.wantsCib && isQuorate(one))
+  if (wanting && replicatorAt(wanting)?.protocol === oldestProtocol) finishUpgrade(world)
+  else if (wanting && !operator.waiting()) operator.supplyCib(wanting)
 }

@@ -1,43 +1,81 @@
+import type { NodeId } from '../../core/machine.ts'
 import { memberId } from '../../formats/booth/address.ts'
 import type { BoothConf, Member } from '../../formats/booth/booth-conf.ts'
-import type { MemberStatus } from '../../runtime/tickets/member.ts'
-import type { MembersStatus } from '../../runtime/tickets/members/status.ts'
+import { type MembersStatus, membersStatus } from '../../runtime/tickets/members/status.ts'
+import { viewOf } from '../../runtime/tickets/view.ts'
 import type { Fault } from './schedule.ts'
 import { arbitrator, spareArbitrators } from './setup.ts'
 import { whenRunning } from './system.ts'
-import { endProcess, type Machine, memberOf, type Process, violate, type World } from './world.ts'
+import {
+  connected,
+  endProcess,
+  folders,
+  isRunning,
+  type Machine,
+  memberOf,
+  type Site,
+  violate,
+  type World,
+} from './world.ts'
 
 /** The arbitrators of each booth.conf that an operator may install. The spare ones begin with `five`. */
 export const registryFiles: Readonly<Record<string, readonly string[]>> = {
   four: [arbitrator, ...spareArbitrators.slice(0, 1)],
   five: [arbitrator, ...spareArbitrators],
   replaced: spareArbitrators.slice(0, 1),
+  /** The second site has a new address too. */
+  rebuilt: spareArbitrators.slice(0, 1),
+}
+const rebuiltAddress = '10.0.6.1'
+
+/** The machines that stand for the members, including the spare arbitrators, each with its entry in this booth.conf, or in its own. */
+export function registryHosts(world: World, file?: string): ReadonlyMap<Machine, Member> {
+  const listed = world.setup.booth?.conf.members ?? []
+  const at = (ip: string, like: Member | undefined): Member => ({
+    ...(like as Member),
+    address: ip,
+    ip,
+    id: memberId(ip),
+  })
+  const entryOf = (host: Machine, i: number): Member =>
+    i === 1 && (file ?? host.boothFile) === 'rebuilt'
+      ? at(rebuiltAddress, listed[i])
+      : (listed[i] ?? at(`10.0.${i + 1}.1`, listed.at(-1)))
+  const hosts = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
+  return new Map(hosts.map((host, i) => [host, entryOf(host, i)]))
 }
 
-/** The machines that stand for the members, including the spare arbitrators, each with its entry in a booth.conf. */
-export function registryHosts(world: World): ReadonlyMap<Machine, Member> {
-  const listed = world.setup.booth?.conf.members ?? []
-  const spare = (i: number): Member => {
-    const ip = `10.0.${i + 1}.1`
-    return { ...(listed.at(-1) as Member), address: ip, ip, id: memberId(ip) }
-  }
-  const hosts = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
-  return new Map(hosts.map((host, i) => [host, listed[i] ?? spare(i)]))
+/** The machine behind each address that a member may have in any booth.conf. */
+export function registryPeers(world: World): ReadonlyMap<NodeId, Machine> {
+  const second = world.sites[1]?.machines[0]
+  if (second) second.unusedAddress ??= rebuiltAddress
+  const entries = [...registryHosts(world, ''), ...registryHosts(world, 'rebuilt')]
+  return new Map(entries.map(([host, { id }]) => [id as NodeId, host]))
+}
+
+function listedIn(world: World, file: string): [Machine, Member][] {
+  return [...registryHosts(world, file)].filter(
+    ([one]) => one.site || (registryFiles[file] ?? [arbitrator]).includes(one.name),
+  )
 }
 
 /** The booth.conf that a member would read now. All nodes of a site have the same. */
 export function fileAt(world: World, host: Machine): BoothConf {
   const conf = world.setup.booth?.conf as BoothConf
-  const arbitrators = registryFiles[host.boothFile ?? (spareArbitrators.includes(host.name) ? 'five' : '')]
-  if (!arbitrators) return conf
-  const listed = [...registryHosts(world)].filter(([one]) => one.site || arbitrators.includes(one.name))
-  return { ...conf, members: listed.map(([, member]) => member) }
+  const file = host.boothFile ?? (spareArbitrators.includes(host.name) ? 'five' : undefined)
+  return file === undefined ? conf : { ...conf, members: listedIn(world, file).map(([, member]) => member) }
 }
 
-/** The processes that have reloaded another list of members than they started with. */
-const edited = new WeakSet<Process>()
+/** For the first booth.conf and each one that was installed since: the number of its members, and those that exist. */
+export function hostsOfEachFile(world: World): { readonly size: number; readonly hosts: readonly Machine[] }[] {
+  const edits = [...world.faults, ...world.pastFaults.keys()].filter(one => one.kind === 'edit-members')
+  return [...new Set(['', ...edits.map(one => one.subject ?? '')])].map(file => {
+    const listed = listedIn(world, file)
+    return { size: listed.length, hosts: listed.flatMap(([host, { ip }]) => (host.unusedAddress === ip ? [] : host)) }
+  })
+}
 
-/** Installs a file that lists this member, and reloads or kills the member. */
+/** Installs a file that lists this member, and reloads or kills the member. A site with a new address begins without state. */
 export function editMembers(
   world: World,
   host: Machine,
@@ -45,20 +83,27 @@ export function editMembers(
 ): void {
   if (!host.site && !registryFiles[subject]?.includes(host.name)) return
   const process = memberOf(host).processes.get('booth')
-  if (process && host.boothFile !== subject) edited.add(process)
+  const addressNow = (): string | undefined => registryHosts(world).get(host)?.ip
+  const before = addressNow()
   host.boothFile = subject
   world.wantedBoothFile = subject
-  if (action === 'restart') endProcess(world, process)
+  if (before !== undefined && before !== addressNow()) {
+    host.unusedAddress = before
+    endProcess(world, process)
+    host.disk.restore(folders.booth, -1)
+    for (const one of world.observers) one.stateLost?.(host, 'booth')
+  } else if (action === 'restart') endProcess(world, process)
   else if (process) whenRunning(process, () => void process.daemon?.reload())
 }
 
-/**
- * Whether a grant or bid would break the assumption that `MembersFoundedTwice` is about. A member that has lost its state during a
- * change of members, and has seen no edit since, may have no way to tell its registry from a new one.
- */
-export function mayFoundSecondRegistry(world: World, host: Machine): boolean {
-  const process = memberOf(host).processes.get('booth')
-  return world.wantedBoothFile !== undefined && membersAt(host)?.agreed === false && !(process && edited.has(process))
+/** Whether the site's member counts the votes of a list of which no majority answers. */
+export function isOutvoted(world: World, { machines }: Site, canVote: (member: Machine) => boolean): boolean {
+  const host = machines[0] as Machine
+  const { sites = [], arbitrators = [] } = membersAt(host) ?? {}
+  const answering = votersAt(world, host)
+    .map(memberOf)
+    .filter(one => isRunning(one, 'booth') && connected(world, memberOf(host), one) && canVote(one))
+  return 2 * answering.length <= sites.length + arbitrators.length
 }
 
 /** The hosts whose votes a member counts. */
@@ -72,17 +117,22 @@ export function votersAt(world: World, host: Machine): Machine[] {
 export function finishMemberChange(world: World, overdue: boolean): boolean {
   const { wantedBoothFile: subject } = world
   if (subject === undefined || world.faults.size > 0) return true
-  const listed = [...registryHosts(world).keys()].filter(one => one.site || registryFiles[subject]?.includes(one.name))
+  const listed = listedIn(world, subject).map(([host]) => host)
   const outdated = listed.filter(one => one.boothFile !== subject)
   for (const host of outdated) editMembers(world, host, { subject })
   // The operator may have deleted the resource of a floating member.
   if (!listed.every(membersAt)) return true
-  const waiting = listed.find(one => membersAt(one)?.pending !== null)
+  // A member that has refused the reload takes the file at its next start.
+  const refusing = listed.filter(
+    one => membersAt(one)?.pending === null && votersAt(world, one).some(voter => !listed.includes(voter)),
+  )
+  for (const host of outdated.length === 0 ? refusing : []) editMembers(world, host, { subject, action: 'restart' })
+  const waiting = listed.find(one => refusing.includes(one) || membersAt(one)?.pending !== null)
   if (waiting && overdue) violate(world, 'membersChange', `${waiting.name} still waits: ${membersAt(waiting)?.pending}`)
   return overdue || (outdated.length === 0 && !waiting)
 }
 
 function membersAt(host: Machine): MembersStatus | undefined {
-  const status = memberOf(host).processes.get('booth')?.daemon?.status() as MemberStatus | undefined
-  return status?.tickets[0]?.members ?? undefined
+  const process = memberOf(host).processes.get('booth')
+  return (process?.daemon && process.host && membersStatus(viewOf(process.host), process.host.node.self)) ?? undefined
 }

@@ -4,15 +4,18 @@ import type { Program } from '../../runtime/resources/agents/program.ts'
 import { serialOf } from './cib.ts'
 import { confirm, countGoodMonitor, doubt, forgetDefinition, isDoubted } from './conditions.ts'
 import { attributeAt } from './daemon-state.ts'
-import { isAgentFault, type Kind } from './schedule.ts'
+import { addressedBy } from './parameters.ts'
+import { recordPrimary } from './replicas.ts'
+import { type Fault, isAgentFault } from './schedule.ts'
 import { request } from './system.ts'
-import { type Instance, type Machine, report, setInstance, violate, type World } from './world.ts'
+import { type Instance, type Machine, type Process, report, setInstance, violate, type World } from './world.ts'
 
 /** An agent's process. It yields the duration of each step in milliseconds, or an answer that it waits for. It returns its exit code and output. */
 export type Steps = Generator<number | Promise<unknown>, { readonly code: number; readonly output?: string }>
 
 export interface Behaviour {
   readonly recurring: boolean
+  readonly onlyReads: boolean
   readonly faultyResource?: string | undefined
   readonly instance?: string | undefined
   readonly isStop?: boolean
@@ -25,6 +28,7 @@ export interface Behaviour {
 const runningPromoted = 8
 const failedPromoted = 9
 const lsbStopped = 3
+const hangPollMs = 1000
 const roleTasks = ['start', 'stop', 'promote', 'demote', 'migrate_from']
 /** A fault that targets the action on the right also affects the action on the left. */
 const faultActions: Readonly<Record<string, string>> = {
@@ -34,12 +38,8 @@ const faultActions: Readonly<Record<string, string>> = {
 }
 
 /** An OCF agent, an init script or systemctl. Any other program, such as an alert agent, just succeeds. */
-export function resourceAgent(
-  world: World,
-  machine: Machine,
-  { file, args, env }: Program,
-  timeout: number,
-): Behaviour {
+export function resourceAgent(world: World, daemon: Process, { file, args, env }: Program, timeout: number): Behaviour {
+  const { machine } = daemon
   const [action = '', unit = path.basename(file)] = args
   const instance = env.OCF_RESOURCE_INSTANCE
   const resource = instance ?? [...(machine.site?.primitives ?? [])].find(([, one]) => one.agent === unit)?.[0]
@@ -56,6 +56,8 @@ export function resourceAgent(
   )
   const began = world.clock.now()
   const target = machine.site?.machines.find(one => one.name === env.OCF_RESKEY_CRM_meta_migrate_target)
+  const scoresAtStart = world.setup.agentsScore && machine.site?.primitives.get(primitive ?? '')?.promotable
+  const setsScore = scoresAtStart || env.OCF_RESKEY_sets_score
   let waitsForDaemon = false
 
   /** After `migrate_to`, neither node's history alone shows where the resource runs. */
@@ -79,15 +81,33 @@ export function resourceAgent(
   }
 
   // The daemon that has decided this may die before the agent begins.
-  if (env.OCF_RESKEY_sets_score && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
+  if (setsScore && task === 'promote') report(world, machine, { kind: 'PromotedByScore', resource })
+
+  /** Only its daemon would end a hung agent. One that has outlived its daemon continues when the fault is over. */
+  function* hang(): Generator<number, void> {
+    while (daemon.alive || world.faults.has(fault as Fault)) yield hangPollMs
+  }
+
+  function* callTools(resource: string, code: number): Generator<number | Promise<unknown>, void> {
+    if (env.OCF_RESKEY_records_primary && task === 'promote' && code === codes.ok) yield recordPrimary(world, machine)
+    waitsForDaemon = true
+    if (env.OCF_RESKEY_sets_attribute && recurring) yield setAttribute(world, machine, `state-${primitive}`, '1')
+    // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
+    const scoring = ['promote', 'demote', 'stop', ...(scoresAtStart ? ['start', 'monitor'] : [])]
+    if (setsScore && (recurring || scoring.includes(task))) yield* setScore(world, machine, resource)
+  }
 
   function* steps(): Steps {
     if (resource === undefined) return { code: codes.ok }
     if (action === 'meta-data') return { code: codes.ok, output: metadataOf(path.basename(file)) }
+    const addressed =
+      instance === undefined ? resource : addressedBy(world, machine, instance, task, { file, args, env })
+    if (addressed === undefined) return { code: codes.notConfigured }
+    if (addressed !== resource) return { code: yield* perform(world, machine, addressed, task, timeout) }
     if (!recurring) machine.revivals.delete(resource)
     const definition = serialOf(`${file} ${env.OCF_RESKEY_simulated}`)
     if (instance !== undefined && !recurring) trackDefinition(world, machine, instance, task, definition)
-    const code = yield* perform(world, machine, resource, task, timeout, fault?.kind)
+    const code = yield* perform(world, machine, resource, task, timeout, fault, hang())
     if (task === 'reload-agent' && code === codes.ok) machine.definitions.set(resource, definition)
     record(resource, code)
     if (task === 'migrate_to' && !migrate(world, machine, resource, { target, began, code }))
@@ -97,17 +117,14 @@ export function resourceAgent(
     const isReloadable = path.basename(file) === 'Reloading'
     if (isReloadable && arrival?.resources.has(resource) && arrival.definitions.get(resource) !== definition)
       forgetDefinition(world, arrival, resource)
-    waitsForDaemon = true
-    if (env.OCF_RESKEY_sets_attribute && recurring) yield setAttribute(world, machine, `state-${primitive}`, '1')
-    // A replica has no score until a monitor has seen it catch up, so an older one would get it promoted.
-    if (env.OCF_RESKEY_sets_score && (recurring || ['promote', 'demote', 'stop'].includes(task)))
-      yield* setScore(world, machine, resource)
+    yield* callTools(resource, code)
     if (!isStatus || code === codes.ok) return { code, output: 'active' }
     // Init scripts and systemctl have no code for "failed, but still active" that the daemon would not interpret as stopped.
     return code === codes.notRunning ? { code: lsbStopped, output: 'inactive' } : { code: codes.noPermission }
   }
   return {
     recurring,
+    onlyReads: task === 'monitor' || task === 'meta-data',
     instance: task === 'meta-data' ? undefined : instance,
     interrupted,
     isStop: task === 'stop',
@@ -162,15 +179,15 @@ function migrate(
   return true
 }
 
-/** Checks that a resource is stopped with the agent and parameters of its start. Any other stop would leave a real resource running. */
+/** Checks that a resource is demoted and stopped with the agent and parameters of its start. Other calls would miss a real one. */
 function trackDefinition(world: World, machine: Machine, resource: string, action: string, definition: number): void {
   const { definitions, resources, name } = machine
   const started = definitions.get(resource) ?? definition
   if (action === 'start') definitions.set(resource, definition)
   // The cluster may take the resource for running with the parameters of this probe from now on.
   if (action === 'monitor' && started !== definition) forgetDefinition(world, machine, resource)
-  if (action !== 'stop' || !resources.has(resource) || started === definition) return
-  const text = `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`
+  if ((action !== 'stop' && action !== 'demote') || !resources.has(resource) || started === definition) return
+  const text = `${resource} on ${name} was started as in change ${started} and gets a ${action} as in ${definition}`
   violate(world, 'stoppedAsStarted', text)
 }
 
@@ -189,17 +206,22 @@ function* perform(
   resource: string,
   action: string,
   timeout: number,
-  fault: Kind | undefined,
+  { kind: fault, late }: Partial<Fault> = {},
+  hanging: Iterable<number> = [],
 ): Generator<number, number> {
   const { r, resources } = machine
   const set = (now: Instance | undefined): void => setInstance(world, machine, resource, now)
-  const before = resources.get(resource)
-  if (action === 'start' && !before) set({ promoted: false, failed: true })
-  if (action === 'promote' && before) set({ promoted: true, failed: true })
-  if (fault === 'agent-hangs') yield Number.POSITIVE_INFINITY
+  function begin(): void {
+    const before = resources.get(resource)
+    if (action === 'start' && !before) set({ promoted: false, failed: true })
+    if (action === 'promote' && before) set({ promoted: true, failed: true })
+  }
+  if (!late) begin()
+  if (fault === 'agent-hangs') yield* hanging
   yield fault === 'agent-slow'
     ? (timeout * r.between(30, 90)) / 100
     : r.between(5, action === 'monitor' || action === 'notify' ? 50 : 500)
+  if (late) begin()
   if (fault === 'agent-fails') return codes.generic
   if (fault === 'agent-missing') return codes.notInstalled
   if (action === 'monitor') revive(world, machine, resource)

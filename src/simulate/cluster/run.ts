@@ -1,20 +1,28 @@
 import { Memo } from '../../core/memo.ts'
 import { watchAssumptions } from './assumptions.ts'
+import { watchAvailability } from './availability.ts'
 import { watchBeliefs } from './beliefs.ts'
 import type { CibFacts } from './cib.ts'
+import { watchReportedFailures } from './conditions.ts'
 import { watchContact } from './contact.ts'
 import { watchConvergence } from './convergence.ts'
+import { createWorld } from './create-world.ts'
 import { type Spec, supervisor } from './daemons.ts'
 import { runDrbd } from './drbd.ts'
 import { type Predict, watchDryRuns } from './dry-runs.ts'
+import { watchFencings } from './fencings.ts'
+import { watchHarmlessSteps } from './harmless-steps.ts'
 import { inject, whenDue } from './inject.ts'
+import { recogniseKnownFailures } from './known-failures.ts'
 import { runLifeCycle } from './life-cycle.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
 import { proposeActions } from './proposals.ts'
 import { runQuorumDevice } from './quorum-device.ts'
-import { hasRecovered } from './recovery.ts'
+import { recordDaemons } from './recording.ts'
+import { hasRecovered, supplyLostCib } from './recovery.ts'
 import { finishMemberChange } from './registry-files.ts'
+import { watchReplicas } from './replicas.ts'
 import { checkRestartHolds } from './replication.ts'
 import { watchExecutors, watchNotifications, watchQuorum } from './rules.ts'
 import { runSatelliteClients } from './satellite-clients.ts'
@@ -22,7 +30,7 @@ import { runSbd, watchAnnouncements } from './sbd.ts'
 import type { Fault } from './schedule.ts'
 import { membershipTime, type Setup } from './setup.ts'
 import { watchTexts } from './text-checks.ts'
-import { createWorld, type Violation, violate, type World } from './world.ts'
+import { type Violation, violate, type World } from './world.ts'
 import { watchClocks } from './wrong-clocks.ts'
 
 /** A trial and a fault schedule together determine a run. */
@@ -35,6 +43,12 @@ export interface Trial {
   readonly timing?: number
   /** Without it, the operator makes no dry runs. */
   readonly predict?: Predict | undefined
+  /** The daemons record their traces, as real ones do. That costs time, so most seeds leave it out. */
+  readonly records?: boolean
+  /** The name of a known failure whose harm ends the run. */
+  readonly sought?: string | undefined
+  /** Abandons the run, which is then rejected. */
+  readonly signal?: AbortSignal | undefined
   /** Called before anything runs. */
   readonly observe?: (world: World) => void
 }
@@ -42,7 +56,10 @@ export interface Trial {
 export interface Run {
   /** The faults whose scheduled time the run has reached. */
   readonly faults: readonly Fault[]
+  /** The violation that has ended the run, which may be a known one. */
   readonly violation: Violation | undefined
+  /** The violations by known failures. */
+  readonly known: readonly Violation[]
   readonly steps: number
   /** Simulated time in milliseconds. */
   readonly simulated: number
@@ -52,6 +69,8 @@ export interface Run {
 }
 
 const tick = 500
+/** The process handles its own signals and timers after this many ticks. */
+const ticksPerTurn = 20
 /** The time allowed for recovery. The longest monitor interval and the longest timeout of a faulty agent are added to it. */
 const recoveryTime = 180_000
 /** A cluster that gets arbitrary proposals never comes to rest. It runs for this long instead. */
@@ -63,7 +82,7 @@ const transitions = new Memo(8)
 
 /** Injects the faults and awaits recovery. If faults without a duration remain, it repairs them and awaits recovery again. */
 export async function runSchedule(
-  { spec, setup, facts, seed, timing = seed, predict, observe }: Trial,
+  { spec, setup, facts, seed, timing = seed, predict, records, sought, signal, observe }: Trial,
   faults: readonly Fault[],
   log?: (line: string) => void,
 ): Promise<Run> {
@@ -75,9 +94,14 @@ export async function runSchedule(
   const contact = watchContact(world)
   const textChecks = watchTexts(world, () => world.sites.every(oracle.quorumsIntersect))
   const dryRuns = watchDryRuns(world, contact, predict, textChecks.predicted)
-  const lifeCycle = runLifeCycle(world, contact)
+  const lifeCycle = runLifeCycle(world)
   const operator = createOperator(world, dryRuns, textChecks)
-  for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks]) watch(world)
+  for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks, watchFencings, watchReportedFailures])
+    watch(world)
+  const [sampleAvailability, checkReplicas] = [watchAvailability(world), watchReplicas(world)]
+  const harmlessSteps = watchHarmlessSteps(world)
+  recogniseKnownFailures(world, harmlessSteps, sought)
+  if (records) recordDaemons(world)
   const convergence = watchConvergence(world, oracle, operator)
   const clients = runSatelliteClients(world, spec)
   observe?.(world)
@@ -87,10 +111,11 @@ export async function runSchedule(
   if (setup.proposals) proposeActions(world)
   const canFence = watchAnnouncements(world)
   const repairs: (() => void)[] = []
-  let steps = 0
+  let [steps, ticks] = [0, 0]
 
   function sample(): void {
-    for (const one of [assumptions, contact, dryRuns]) one.sample()
+    for (const one of [assumptions, contact, dryRuns, harmlessSteps]) one.sample()
+    sampleAvailability()
   }
   async function runFor(ms: number): Promise<void> {
     for (const end = clock.now() + ms; clock.now() < end && !world.violation; ) {
@@ -98,6 +123,8 @@ export async function runSchedule(
       steps += await advance(world, clock.now() + tick)
       sample()
       convergence.sample()
+      if (++ticks % ticksPerTurn === 0) await new Promise(setImmediate)
+      signal?.throwIfAborted()
     }
   }
   async function recover(): Promise<void> {
@@ -108,9 +135,15 @@ export async function runSchedule(
       [...one.agents].filter(agent => agent.faultyResource).map(agent => agent.timeout),
     )
     left += Math.max(0, ...agentTimeouts)
+    function hasMembers(): boolean {
+      if (finishMemberChange(world, left <= 0)) return true
+      // A floating member stores each step in its cluster's CIB.
+      supplyLostCib(world, operator)
+      return false
+    }
     const isOver = (): boolean =>
-      finishMemberChange(world, left <= 0) &&
-      hasRecovered(world, { oracle, operator, canFence }, left <= 0) &&
+      hasMembers() &&
+      hasRecovered(world, { oracle, operator, canFence, checkReplicas }, left <= 0) &&
       convergence.hasConverged(left <= 0) &&
       (left <= 0 || world.faults.size > 0 || !lifeCycle.isBusy())
     for (; !world.violation && !isOver(); left -= 4 * tick) await runFor(4 * tick)
@@ -147,6 +180,7 @@ export async function runSchedule(
   return {
     faults: reached,
     violation: world.violation,
+    known: world.known,
     steps,
     simulated,
     excused: oracle.excused(),

@@ -2,6 +2,7 @@ import type { Departing } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { isQuorate, isSettled, membersAt } from './daemon-state.ts'
 import type { Steps } from './resource-agent.ts'
+import { diskKinds } from './schedule.ts'
 import { connected, faultOn, isRunning, type Machine, type Sbd, type Site, setPower, type World } from './world.ts'
 
 const [round, recentRead, watchdogTimeout, msgwait] = [1000, 4000, 5000, 10_000]
@@ -42,7 +43,7 @@ export function runSbd(world: World): void {
   }
 
   function readAndFeed(machine: Machine, sbd: Sbd): void {
-    const failure = faultOn(world, machine, 'sbd-fails')?.action
+    const failure = machine.paused ? 'hangs' : faultOn(world, machine, 'sbd-fails')?.action
     if (!failure) sbd.readAt = now()
     if (failure !== 'hangs' && now() - sbd.readAt < recentRead) sbd.fedAt = now()
     if (!failure && sbd.message) sbd.message()
@@ -96,9 +97,7 @@ export function watchAnnouncements(world: World): (site: Site) => boolean {
   function sample(site: Site, wholeSince: number): void {
     const { machines } = site
     const isInDoubt = machines.some(one =>
-      (['sbd-stopped', 'disk-full', 'fsync-fails', 'disk-slow', 'disk-hangs', 'disk-read-only'] as const).some(kind =>
-        faultOn(world, one, kind),
-      ),
+      (['sbd-stopped', ...diskKinds] as const).some(kind => faultOn(world, one, kind)),
     )
     const isWhole = machines.every(
       one => isSettled(one) && membersAt(one)?.size === machines.length && reachesMajority(world, one),

@@ -49,7 +49,16 @@ export const memberKinds = ['edit-members', 'late-packets'] as const
 export const planKinds = ['plan-throws'] as const
 /** These kinds are drawn separately, for setups with `texts`. Their `amount` is the seed of the command's choices. */
 export const textKinds = ['apply', 'apply-and-die', 'hold'] as const
+/** A pause stops all processes of a machine. Its `action` says which clocks stand still: `suspend`, `freeze` or `stall`. */
+export const speedKinds = ['pause', 'boot-slow'] as const
+/** The `action` of a `resource-edit` is that of `muster resource`, and the end of the fault undoes it. */
+export const dailyKinds = ['fence', 'fail', 'resource-edit', 'rollback'] as const
+/** A ticket is first granted by hand, and its members are started later. */
+export const foundingKinds = ['grant-by-hand', 'members-absent'] as const
 export type Kind = (
+  | typeof speedKinds
+  | typeof dailyKinds
+  | typeof foundingKinds
   | typeof textKinds
   | typeof planKinds
   | typeof memberKinds
@@ -92,29 +101,42 @@ export interface Fault extends TimedFault<Kind> {
   readonly ms?: number
   /** The fault begins at the first such signal after `at`, or after a timeout if none is emitted. */
   readonly when?: Trigger
-  /** Replaces `on`, if possible: with the node that emits the trigger, another node of its site, or one that runs `subject`. */
-  readonly aim?: 'emitter' | 'peer' | 'holder'
+  /** Replaces `on`, if possible: with the node that emits the trigger, another node of its site, one that runs `subject`, or its promoted one. */
+  readonly aim?: 'emitter' | 'peer' | 'holder' | 'primary'
   readonly unit?: Unit
   /** A resource, a ticket, or the node of an attribute. An agent fault without a subject affects all resources. */
   readonly subject?: string
   /** The action of an agent, the edit of a CIB, the scope of maintenance or of a cleanup, or `failback`. */
   readonly action?: string
-  /** The percentage of lost packets, the seconds of a clock step, an fsync, a plan, a stale state's age or dampening, a link, or a bid. */
+  /** The percentage of lost packets, the seconds of a clock step, an fsync, a plan, a boot, a stale state or dampening, a link, or a bid. */
   readonly amount?: number
+  /** A slow start or promotion changes nothing until it ends, so a probe meanwhile finds the former role. */
+  readonly late?: boolean
 }
+
+const harmless: readonly Kind[] = [
+  'old-export',
+  'resource-edit',
+  'agent-slow',
+  'fencing-slow',
+  'boot-slow',
+  'link-down',
+  'reload',
+]
 
 const among = (some: readonly Kind[], kind: Kind): boolean => some.includes(kind)
 export const isDaemonFault = ({ kind }: Fault): boolean => among(daemonKinds, kind)
 export const isAgentFault = ({ kind }: Fault): boolean => among([...agentKinds, 'agent-missing'], kind)
+/** The kinds that make a disk slow, or keep it from taking writes. */
+export const diskKinds: readonly Kind[] = ['disk-full', 'fsync-fails', 'disk-slow', 'disk-hangs', 'disk-read-only']
 export const isFencingFault = ({ kind }: Fault): boolean => among(fencingKinds, kind)
 /** Whether the cluster must do what a dry run said, although this is in effect. */
-export const isHarmless = ({ kind }: Fault): boolean =>
-  among([...commands, ...textKinds, 'old-export', 'agent-slow', 'fencing-slow', 'link-down', 'reload'], kind)
+export const isHarmless = ({ kind }: Fault): boolean => among([...commands, ...textKinds, ...harmless], kind)
 
-const aims = { emitter: 'that node', peer: 'another node', holder: 'its node' }
+const aims = { emitter: 'that node', peer: 'another node', primary: 'the promoted node', holder: 'its node' }
 
 /** `agent-slow stop web on a1 a2 for 12.5s` */
-export function faultText({ kind, on, ms, unit, subject, action, amount, when, aim }: Fault): string {
+export function faultText({ kind, on, ms, unit, subject, action, amount, when, aim, late }: Fault): string {
   const size = among(['bid', 'link-down', ...textKinds], kind)
     ? String(amount)
     : amount && `${amount}${kind === 'packet-loss' ? '%' : 's'}`
@@ -122,7 +144,17 @@ export function faultText({ kind, on, ms, unit, subject, action, amount, when, a
   const target =
     kind === 'one-way-cut' ? `from ${on.join(' to ')}` : `${kind === 'partition' ? 'around' : 'on'} ${nodes}`
   const length = ms === undefined ? 'until repaired' : ms > 0 && `for ${ms / 1000}s`
-  return [kind, unit, action, subject, size, target, length, when && `at the next ${triggers[when]}`]
+  return [
+    kind,
+    unit,
+    action,
+    subject,
+    size,
+    target,
+    length,
+    late && 'with a late effect',
+    when && `at the next ${triggers[when]}`,
+  ]
     .filter(Boolean)
     .join(' ')
 }

@@ -1,3 +1,4 @@
+import { oldestProtocol, protocolVersion } from '../../../gen/cluster/versions.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 
@@ -36,6 +37,8 @@ export interface Setup {
   readonly troubled?: string
   /** Two operators keep further resources in a text, and apply random edits of it. */
   readonly texts?: boolean
+  /** The agents of all promotable clones set promotion scores, from their start on. A drawn CIB has a parameter for that. */
+  readonly agentsScore?: boolean
   /** Arbitrary starts and promotions are proposed beside the scheduler's, and only the gate's guarantees are checked. */
   readonly proposals?: boolean
   /** One line for reports. */
@@ -101,6 +104,11 @@ export const replica = 'replica'
 
 export function namesIn({ conf }: SiteSetup): string[] {
   return conf.nodes.map(one => one.name ?? one.address)
+}
+
+/** The oldest protocol that any machine speaks. The faults of an earlier release cannot be repaired, so its rings are spared them. */
+export function oldestIn({ upgrades, olderProtocol = oldestProtocol }: Setup): number {
+  return upgrades?.size ? olderProtocol : protocolVersion
 }
 
 /** The time after which the ring has noticed the loss of a node. */

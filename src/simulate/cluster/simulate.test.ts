@@ -4,8 +4,10 @@ import { replaceFile } from '../../runtime/host/file-work.ts'
 import { createDisk } from './disk.ts'
 import { type Run, runSchedule } from './run.ts'
 import {
+  dailyKinds,
   delayKinds,
   type Fault,
+  foundingKinds,
   kinds,
   lifeCycleKinds,
   markKinds,
@@ -15,6 +17,7 @@ import {
   replicationKinds,
   ringKinds,
   satelliteKinds,
+  speedKinds,
   storageKinds,
   textKinds,
   troubleKinds,
@@ -80,6 +83,9 @@ test('seeds draw every size of cluster and every kind of fault', () => {
   expect(new Set(trials.flatMap(one => one.faults.map(fault => fault.kind)))).toEqual(
     new Set([
       ...kinds,
+      ...dailyKinds,
+      ...foundingKinds,
+      ...speedKinds,
       ...delayKinds,
       ...markKinds,
       ...memberKinds,

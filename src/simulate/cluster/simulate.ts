@@ -10,14 +10,17 @@
  *
  * Read the files in this order:
  * 1. The data of a run: `setup`, `schedule`, `world`, `cib`.
- * 2. The main loop: this file, `run`, `inject`, `operator`, `texts`, `life-cycle`, `foreign-state`, `proposals`, `plan-errors`.
+ * 2. The main loop: this file, `run`, `create-world`, `inject`, `operator`, `texts`, `life-cycle`, `foreign-state`, `proposals`, `plan-errors`.
  * 3. The daemons: `spec`, `daemons`, `ring-options`, `satellites`, `replication`.
- * 4. Their environment: `system`, `disk`, `delays`, `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`.
- * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `rules`, `beliefs`, `marks`, `satellite-clients`, `wrong-clocks`.
- * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`, `text-checks`.
+ * 4. Their environment: `system`, `disk`, `thread-pool`, `recording`, `delays`, `pauses`,
+ *    `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`.
+ * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `rules`, `beliefs`, `marks`, `satellite-clients`, `wrong-clocks`,
+ *    `parameters`, `replicas`, and `known-failures` for the violations that are expected.
+ * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`, `text-checks`, `fencings`, `availability`,
+ *    `harmless-steps`.
  * 7. Recovery checks: `recovery`, `runnable`, `convergence`.
  * 8. Random clusters and faults: `draw-setup`, `draw-conf`, `draw-fencing`, `draw-schedule`, `draw-episodes`, `draw-site-faults`,
- *    `draw-storage`, `draw-delays`, `draw-life-cycle`, `draw-texts`, `layouts`.
+ *    `draw-storage`, `draw-delays`, `draw-life-cycle`, `draw-texts`, `layouts`, `draw-fault`, `draw-storm`, `draw-defaults`, `swarm`.
  * 9. The search that coverage steers: `coverage`, `variants`, `steering`.
  */
 
@@ -25,15 +28,17 @@ import { random } from '../../core/random.ts'
 import { shrink } from '../shrink.ts'
 import { factsOf } from './cib.ts'
 import type { Spec } from './daemons.ts'
+import { withDefaults } from './draw-defaults.ts'
 import { drawSchedule } from './draw-schedule.ts'
 import { drawSetup } from './draw-setup.ts'
 import { withTexts } from './draw-texts.ts'
 import { withTrouble } from './draw-trouble.ts'
 import type { Predict } from './dry-runs.ts'
+import { knownFailures } from './known-failures.ts'
 import { type Run, runSchedule } from './run.ts'
 import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
-import { createSteering } from './steering.ts'
+import { type CoveredRun, createSteering, type Lineage, runCovered } from './steering.ts'
 import { type Scheduled, variantOf } from './variants.ts'
 import type { Violation } from './world.ts'
 
@@ -57,6 +62,14 @@ export interface Campaign {
   readonly accepts?: (setup: Setup) => boolean
   /** Called before each seed. The campaign ends when it returns true. */
   readonly enough?: () => boolean
+  /** The name of a known failure that counts as a violation. */
+  readonly sought?: string | undefined
+  /** Ends the campaign at once, with the runs that are complete. */
+  readonly signal?: AbortSignal | undefined
+  /** Makes a run in another process, which calls `runLineage`. It resolves to `undefined` after the `signal`. */
+  readonly delegate?: ((lineage: Lineage) => Promise<CoveredRun | undefined>) | undefined
+  /** Called after each run, with the counterexample's violation before it is shrunk. */
+  readonly progress?: (tally: Readonly<Tally>, found: Violation | undefined) => void
 }
 
 export interface Tally {
@@ -73,7 +86,12 @@ export interface Tally {
   dryRuns: number
   /** The number of branches and their combinations that a steered search has reached. */
   features?: number
+  /** By name, the known failures that runs have met. */
+  known?: Record<string, { runs: number; readonly first: Lineage }>
 }
+
+/** How many runs are chosen before the result of the first is known. Steering depends on it, so it is the same for any number of workers. */
+const lookahead = { steered: 16, plain: 64 }
 
 export interface Counterexample {
   readonly seed: number
@@ -88,52 +106,116 @@ export interface Counterexample {
 }
 
 export function drawTrial(
-  campaign: Pick<Campaign, 'spec' | 'predict' | 'setup' | 'duration' | 'proposals'>,
+  campaign: Pick<Campaign, 'spec' | 'predict' | 'setup' | 'duration' | 'proposals' | 'sought' | 'signal'>,
   seed: number,
   variant: readonly number[] = [],
 ): Scheduled {
   const r = random(seed)
-  const { spec, duration = 60_000, proposals } = campaign
-  const plain = campaign.setup ?? withTexts(r.fork(4), withTrouble(r.fork(3), drawSetup(r.fork(1))))
+  const { spec, duration = 60_000, proposals, sought, signal } = campaign
+  const plain =
+    campaign.setup ?? withTexts(r.fork(4), withTrouble(r.fork(3), withDefaults(r.fork(5), drawSetup(r.fork(1)))))
   // Older protocols have no gate, or one that forgets roles.
   const setup = proposals ? { ...plain, proposals, upgrades: new Map() } : plain
   const predict = proposals ? undefined : campaign.predict
   const facts = setup.sites.map(factsOf)
   const faults = drawSchedule(r.fork(2), setup, facts, duration)
-  return variant.reduce<Scheduled>(variantOf, { spec, predict, setup, facts, seed, faults })
+  return variant.reduce<Scheduled>(variantOf, {
+    spec,
+    predict,
+    setup,
+    facts,
+    seed,
+    faults,
+    sought,
+    signal,
+    records: r.fork(6).chance(0.1),
+  })
 }
 
-/** Runs seeds until one violates a property. */
+export function runLineage(campaign: Omit<Campaign, 'seed' | 'runs'>, { seed, variant }: Lineage): Promise<CoveredRun> {
+  const trial = drawTrial(campaign, seed, variant)
+  return campaign.steered ? runCovered(trial) : runSchedule(trial, trial.faults)
+}
+
+/** Runs seeds until one violates a property. The results count in the order of the seeds, wherever and whenever they were computed. */
 export async function simulateClusters(campaign: Campaign): Promise<Tally & { readonly found?: Counterexample }> {
+  const { accepts, delegate, signal } = campaign
   const tally: Tally = { runs: 0, faults: 0, steps: 0, simulated: 0, excused: 0, dryRuns: 0 }
   const steering = campaign.steered ? createSteering(campaign.seed) : undefined
-  for (let next = campaign.seed; tally.runs < campaign.runs && !campaign.enough?.(); next++) {
-    const { seed, variant } = steering?.next() ?? { seed: next, variant: campaign.variant ?? [] }
-    const trial = drawTrial(campaign, seed, variant)
-    if (campaign.accepts?.(trial.setup) === false) {
-      tally.skipped = (tally.skipped ?? 0) + 1
-      continue
+  const chosen: { lineage: Lineage; skipped: number; result: Promise<CoveredRun | undefined> | undefined }[] = []
+  let next = campaign.seed
+
+  function choose(): void {
+    for (let skipped = 0; ; skipped++) {
+      const lineage = steering?.next() ?? { seed: next++, variant: campaign.variant ?? [] }
+      if (accepts?.(drawTrial(campaign, lineage.seed).setup) === false) continue
+      const result = delegate?.(lineage)
+      // If the campaign ends first, the worker is ended, and this promise is rejected unawaited.
+      result?.catch(() => undefined)
+      chosen.push({ lineage, skipped, result })
+      return
     }
-    tally.runs++
-    const run = await (steering?.run({ seed, variant }, trial) ?? runSchedule(trial, trial.faults))
-    tally.faults += run.faults.length
-    tally.steps += run.steps
-    tally.simulated += run.simulated
-    tally.dryRuns += run.dryRuns
-    tally.excused += Math.sign(run.excused)
+  }
+
+  while (tally.runs < campaign.runs && !campaign.enough?.()) {
+    while (chosen.length < Math.min(campaign.runs - tally.runs, lookahead[steering ? 'steered' : 'plain'])) choose()
+    const { lineage, skipped, result } = chosen.shift() as (typeof chosen)[number]
+    const run = await unlessAborted(signal, result ?? runLineage(campaign, lineage))
+    if (!run) break
+    count(tally, lineage, run)
+    if (skipped > 0) tally.skipped = (tally.skipped ?? 0) + skipped
+    steering?.learn(lineage, run)
     if (steering) tally.features = steering.features()
-    if (run.violation)
-      return { ...tally, found: { ...(await counterexample(trial, run)), ...(variant.length > 0 && { variant }) } }
+    const violation = isFinding(run.violation, campaign.sought) ? run.violation : undefined
+    campaign.progress?.(tally, violation)
+    if (!violation) continue
+    const { seed, variant } = lineage
+    const found = await counterexample(drawTrial(campaign, seed, variant), run)
+    return { ...tally, found: { ...found, ...(variant.length > 0 && { variant }) } }
   }
   return tally
 }
 
+/** Whether a violation is new, or is the harm of the known failure that is `sought`. */
+export function isFinding(violation: Violation | undefined, sought?: string): boolean {
+  if (violation?.known === undefined) return violation !== undefined
+  return violation.known === sought && knownFailures.some(one => one.name === sought && one.harm === violation.property)
+}
+
+function count(tally: Tally, lineage: Lineage, run: Run): void {
+  tally.runs++
+  tally.faults += run.faults.length
+  tally.steps += run.steps
+  tally.simulated += run.simulated
+  tally.dryRuns += run.dryRuns
+  tally.excused += Math.sign(run.excused)
+  for (const name of new Set(run.known.flatMap(one => one.known ?? []))) {
+    const { runs, first } = tally.known?.[name] ?? { runs: 0, first: lineage }
+    tally.known = { ...tally.known, [name]: { runs: runs + 1, first } }
+  }
+}
+
+async function unlessAborted<T>(signal: AbortSignal | undefined, work: Promise<T>): Promise<T | undefined> {
+  try {
+    return await work
+  } catch (error) {
+    if (!signal?.aborted) throw error
+    return undefined
+  }
+}
+
+/** The trial's `signal` ends the shrinking, and the shortest schedule so far is taken. */
 export async function counterexample(trial: Scheduled, failed: Run): Promise<Counterexample> {
+  const exhausted: Run = { ...failed, violation: undefined, steps: Number.POSITIVE_INFINITY }
   // Faults that never began still decide when the recovery does, so the log needs the very schedule that was given.
-  const replay = async (given: readonly Fault[]) => ({ ...(await runSchedule(trial, given)), given })
-  const { given } = await shrink({ ...failed, given: trial.faults }, replay, run => run.violation?.property)
+  const replay = async (given: readonly Fault[]) => ({
+    ...((await unlessAborted(trial.signal, runSchedule(trial, given))) ?? exhausted),
+    given,
+  })
+  const identity = ({ violation }: Run): string => `${violation?.property} ${violation?.known}`
+  const { given } = await shrink({ ...failed, given: trial.faults }, replay, identity)
   const log: string[] = []
-  const { faults, violation } = await runSchedule(trial, given, line => log.push(line))
+  const { faults, violation } = await runSchedule({ ...trial, signal: undefined }, given, line => log.push(line))
   if (!violation) throw new Error(`seed ${trial.seed} does not repeat: ${failed.violation?.text}`)
   return { seed: trial.seed, cluster: trial.setup.summary, violation, drawn: failed.faults.length, faults, log }
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
-import { createSteering, type Lineage } from './steering.ts'
+import { createSteering, type Lineage, runCovered } from './steering.ts'
 
 const spec = await shippedSpec()
 
@@ -12,7 +12,8 @@ test('a steered run is repeated exactly from its seed and variant, and needs no 
   while (!tried.at(-1)?.variant.length) {
     const lineage = steering.next()
     const trial = drawTrial({ spec }, lineage.seed, lineage.variant)
-    const run = await steering.run(lineage, trial)
+    const { features, ...run } = await runCovered(trial)
+    steering.learn(lineage, { ...run, features })
     tried.push(lineage)
     if (lineage.variant.length === 0) continue
     const again = drawTrial({ spec }, lineage.seed, lineage.variant)
@@ -23,13 +24,13 @@ test('a steered run is repeated exactly from its seed and variant, and needs no 
 test('only a run that reaches a new feature gets variants', async () => {
   const steering = createSteering(1)
   const trial = { ...drawTrial({ spec }, 1), faults: [] }
-  await steering.run({ seed: 1, variant: [] }, trial)
+  steering.learn({ seed: 1, variant: [] }, await runCovered(trial))
   const idle = steering.features()
-  await steering.run({ seed: 2, variant: [] }, trial)
+  steering.learn({ seed: 2, variant: [] }, await runCovered(trial))
   expect(steering.features()).toBe(idle)
-  await steering.run(
+  steering.learn(
     { seed: 3, variant: [] },
-    { ...trial, faults: [{ at: 9000, kind: 'power-off', on: ['a1'], ms: 100 }] },
+    await runCovered({ ...trial, faults: [{ at: 9000, kind: 'power-off', on: ['a1'], ms: 100 }] }),
   )
   expect(steering.features()).toBeGreaterThan(idle)
   const variants = Array.from({ length: 200 }, steering.next).filter(one => one.variant.length > 0)

@@ -1,7 +1,7 @@
 import { random } from '../../core/random.ts'
 import { covering, type Feature } from './coverage.ts'
 import type { Spec } from './daemons.ts'
-import { type Run, runSchedule, type Trial } from './run.ts'
+import { type Run, runSchedule } from './run.ts'
 import type { Scheduled } from './variants.ts'
 
 /** Identifies a run: a seed, and the numbers of the variants that were derived from it in turn. */
@@ -14,9 +14,13 @@ export interface Lineage {
 export interface Steering {
   /** The next run to try: a new seed, or a variant of a kept run. */
   readonly next: () => Lineage
-  /** Runs a trial, and keeps its lineage if it violates nothing and reaches a new feature. */
-  readonly run: (lineage: Lineage, trial: Scheduled) => Promise<Run>
+  /** Keeps the lineage of a run if it has violated nothing, and has reached a new feature. */
+  readonly learn: (lineage: Lineage, run: CoveredRun) => void
   readonly features: () => number
+}
+
+export interface CoveredRun extends Run {
+  readonly features?: Int32Array
 }
 
 interface Kept extends Lineage {
@@ -38,8 +42,6 @@ export function createSteering(firstSeed: number): Steering {
   /** The number of runs that have reached each feature. */
   const counts = new Map<Feature, number>()
   const kept: Kept[] = []
-  const reached = new Set<Feature>()
-  const covered = new WeakMap<Spec, Spec>()
   let seed = firstSeed
 
   /** The rarity of a run's features, per step. */
@@ -57,21 +59,24 @@ export function createSteering(firstSeed: number): Steering {
     return { seed: parent.seed, variant: [...parent.variant, ++parent.tried] }
   }
 
-  function watching({ spec }: Trial): Spec {
-    if (!covered.has(spec)) covered.set(spec, covering(spec, reached))
-    return covered.get(spec) as Spec
-  }
-
-  async function run(lineage: Lineage, trial: Scheduled): Promise<Run> {
-    reached.clear()
-    const result = await runSchedule({ ...trial, spec: watching(trial) }, trial.faults)
-    if (result.violation) return result
+  function learn(lineage: Lineage, { violation, features, steps }: CoveredRun): void {
+    if (violation || !features) return
     const known = counts.size
-    for (const one of reached) counts.set(one, (counts.get(one) ?? 0) + 1)
-    if (counts.size > known)
-      kept.push({ ...lineage, features: Int32Array.from(reached), steps: result.steps, tried: 0 })
-    return result
+    for (const one of features) counts.set(one, (counts.get(one) ?? 0) + 1)
+    if (counts.size > known) kept.push({ ...lineage, features, steps, tried: 0 })
   }
 
-  return { next, run, features: () => counts.size }
+  return { next, learn, features: () => counts.size }
+}
+
+const reached = new Set<Feature>()
+const covered = new WeakMap<Spec, Spec>()
+
+/** Runs a trial, and notes the features that it reaches. */
+export async function runCovered(trial: Scheduled): Promise<CoveredRun> {
+  const spec = covered.get(trial.spec) ?? covering(trial.spec, reached)
+  covered.set(trial.spec, spec)
+  reached.clear()
+  const run = await runSchedule({ ...trial, spec }, trial.faults)
+  return { ...run, features: Int32Array.from(reached) }
 }

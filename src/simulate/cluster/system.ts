@@ -66,7 +66,7 @@ export function whenRunning(process: Process, action: () => void): void {
 
 /** Sends one request to a control socket. The promise rejects with the errors of a real client. */
 export function request(world: World, machine: Machine, unit: Unit, body: object): Promise<Json> {
-  return new Promise((resolve, reject) => {
+  const sent = new Promise<Json>((resolve, reject) => {
     const to = machine.processes.get(unit)
     const handlers = to?.control
     if (!handlers) return reject(failure(machine.sockets.has(unit) ? 'ECONNREFUSED' : 'ENOENT', 'no daemon listens'))
@@ -82,17 +82,24 @@ export function request(world: World, machine: Machine, unit: Unit, body: object
     }
     world.clock.at(world.clock.now() + 1, () => whenRunning(to, () => void serve()))
   })
+  for (const one of world.observers) one.requested?.(machine, unit, body as Request, sent)
+  return sent
 }
 
 function clockOf(world: World, process: Process): Clock {
   const { machine } = process
-  const now = (): number => (world.clock.now() - machine.bootedAt) * machine.rate
+  const reading = (missed: number): number => (world.clock.now() - machine.bootedAt - missed) * machine.rate
+  const now = (): number => reading(machine.stoodStill.monotonic)
   const after: Clock['after'] = (ms, fire) => {
     // A timer that is due may still be cancelled while the process waits for SIGCONT.
     let wanted = true
-    const cancel = world.clock.at(world.clock.now() + ms / machine.rate, () =>
-      whenRunning(process, () => wanted && fire()),
-    )
+    const [due, { stoodStill }] = [now() + ms, machine]
+    const expire = (): void => {
+      if (!wanted) return
+      if (machine.stoodStill === stoodStill || due <= now()) fire()
+      else cancel = after(due - now(), fire)
+    }
+    let cancel = world.clock.at(world.clock.now() + ms / machine.rate, () => whenRunning(process, expire))
     return () => {
       wanted = false
       cancel()
@@ -101,7 +108,8 @@ function clockOf(world: World, process: Process): Clock {
   return {
     now,
     wall: () =>
-      Math.floor(epoch + machine.bootedAt + now()) + 1000 * (faultOn(world, machine, 'clock-step')?.amount ?? 0),
+      Math.floor(epoch + machine.bootedAt + reading(machine.stoodStill.wall)) +
+      1000 * (faultOn(world, machine, 'clock-step')?.amount ?? 0),
     // As in Node, no timer is shorter than a millisecond.
     after: (ms, fire) => after(Math.max(1, ms), fire),
     soon: run => void after(0.05, run),
@@ -128,6 +136,7 @@ function socketOf(
       const to = unit === 'booth' ? memberOf(listed) : listed
       const loss = (faultOn(world, machine, 'packet-loss') ?? faultOn(world, to, 'packet-loss'))?.amount
       const lost = (loss && machine.r.chance(loss / 100)) || isDown(machine) || isDown(to)
+      if (unit === 'booth' && listed.unusedAddress === address) return left(null)
       const datagram = { kind: 'Datagram', unit, link, source, bytes } as Datagram
       if (process.alive && !lost) world.net.send(machine.index, to.index, datagram)
       if (process.alive && unit === 'booth') repeatLater(world, machine, listed, datagram)
@@ -135,7 +144,8 @@ function socketOf(
     },
     listen: receive =>
       void process.receivers.set(link, ({ bytes, source }) => {
-        if ((process.stopped?.length ?? 0) < socketBuffer) whenRunning(process, () => receive(bytes, source))
+        if (!machine.paused && (process.stopped?.length ?? 0) < socketBuffer)
+          whenRunning(process, () => receive(bytes, source))
       }),
     close: async () => void process.receivers.delete(link),
   }

@@ -53,7 +53,7 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
       for (const id of members) {
         const cloneMax = clone ? machines().length : 1
         const flags = { monitored: false, promotable, notifies: false, migrates: false }
-        known.set(id, { agent: 'Service', top: id, cloneMax, promotedMax: 1, ...flags })
+        known.set(id, { agent: 'Service', parameters: ['service'], top: id, cloneMax, promotedMax: 1, ...flags })
       }
     Object.assign(site, { primitives: known })
     const staying = new Set(now.bundles.flatMap(one => one.members))

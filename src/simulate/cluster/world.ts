@@ -1,25 +1,18 @@
 import type { Named, NodeId } from '../../core/machine.ts'
-import { type Random, random } from '../../core/random.ts'
+import type { Random } from '../../core/random.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { ControlHandlers } from '../../runtime/control/control.ts'
 import type { Daemon, DaemonOptions, Exit } from '../../runtime/daemon/daemon.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import type { Host } from '../../runtime/host/host.ts'
-import { type SimClock, simClock } from '../sim-clock.ts'
-import { roughLinks, type SimNet, simNet } from '../sim-net.ts'
+import type { Request } from '../../runtime/protocol/request.ts'
+import type { Json } from '../../trace/values.ts'
+import type { SimClock } from '../sim-clock.ts'
+import type { SimNet } from '../sim-net.ts'
 import type { CibFacts } from './cib.ts'
-import { createDisk, type Disk } from './disk.ts'
+import type { Disk } from './disk.ts'
 import type { Fault, Kind, Unit } from './schedule.ts'
-import {
-  arbitrator,
-  firstSatellite,
-  namesIn,
-  type Setup,
-  type SiteSetup,
-  type Supply,
-  satelliteName,
-  spareArbitrators,
-} from './setup.ts'
+import type { Setup, SiteSetup, Supply } from './setup.ts'
 
 /** The true state of the simulated machines in one run, as opposed to the state that the daemons believe them to have. */
 export interface World {
@@ -36,16 +29,24 @@ export interface World {
   readonly satellites: readonly Machine[]
   /** The faults that are currently active. */
   readonly faults: Set<Fault>
+  /** The faults that are over, each with the time of its end. */
+  readonly pastFaults: Map<Fault, number>
   readonly observers: Observer[]
   readonly log: (source: string, text: string) => void
-  /** The first violation of the run. */
+  /** The violation that has ended the run. */
   violation?: Violation
+  /** The violations by known failures, once for each property. */
+  readonly known: Violation[]
+  /** Names the known failure that explains a violation of this property now, if there is one. */
+  explain?: (property: string) => { readonly name: string; readonly endsRun: boolean } | undefined
 }
 
 export interface Violation {
   readonly property: string
   readonly at: number
   readonly text: string
+  /** The entry of `knownFailures` that has caused it. */
+  readonly known?: string
 }
 
 export interface Site extends SiteSetup, CibFacts {
@@ -103,12 +104,19 @@ export interface Machine {
   bootedAt: number
   /** When an agent other than a recurring monitor last ended. */
   busyAt: number
-  /** When a daemon last continued after SIGSTOP. */
+  /** When a daemon last continued after SIGSTOP or a pause. */
   resumedAt: number
+  /** Present while it is paused: the steps of its agents that wait for the end of that. */
+  paused?: (() => void)[] | undefined
+  /** The milliseconds that its clocks have missed in pauses since it booted. */
+  stoodStill: { readonly monotonic: number; readonly wall: number }
+  lastPid: number
   /** The resources that were in a failed state when it last lost power. */
   failedAtPowerOff?: readonly string[]
   /** The name of its booth.conf in `registryFiles`, once an operator has edited it. */
   boothFile?: string
+  /** The address of its member before a rebuild, or else the one that the member would have afterwards. */
+  unusedAddress?: string
 }
 
 /** The sbd daemon of one machine, and its slot on the shared disk, with the timing of `spec/cluster/models/sbd.mu`. */
@@ -136,6 +144,11 @@ export interface Instance {
 }
 
 export interface RunningAgent {
+  readonly pid: number
+  /** The daemon that has started it, and that it may outlive. */
+  readonly parent: Process
+  /** It is a monitor, a probe or a query of metadata. */
+  readonly onlyReads: boolean
   readonly recurring: boolean
   /** The agent's resource, if a fault makes this action fail, run slowly or hang. */
   readonly faultyResource: string | undefined
@@ -151,8 +164,9 @@ export interface Process {
   readonly machine: Machine
   readonly unit: Unit
   alive: boolean
-  /** The callbacks that are deferred until SIGCONT. Present only while SIGSTOP has stopped the process. */
+  /** The callbacks that are deferred until SIGCONT. Present only while SIGSTOP or a pause has stopped the process. */
   stopped?: (() => void)[] | undefined
+  awaitsSigcont?: boolean
   /** The process has received SIGTERM. */
   terminating?: true
   /** Present once the daemon has finished starting. */
@@ -161,7 +175,7 @@ export interface Process {
   exit?: Exit
   /** The error at which it halted, or failed to start. */
   error?: Error | undefined
-  /** The runtime that executes the daemon's state machines. */
+  /** The runtime that executes the daemon's state machines, or those of a member's ticket. */
   host?: Host
   control?: ControlHandlers | undefined
   /** The listeners of its sockets, by link. */
@@ -191,103 +205,13 @@ interface Observer {
   readonly exited?: (process: Process) => void
   /** Returns the handler for this kind of signal from a daemon, if the observer has one. */
   readonly handlerFor?: (process: Process, kind: string) => ((signal: Named) => void) | undefined
+  /** An operator, an agent or a member has sent a request to a control socket. */
+  readonly requested?: (machine: Machine, unit: Unit, body: Request, answer: Promise<Json>) => void
   /** A state folder was lost, damaged or replaced by an older one. */
   readonly stateLost?: (machine: Machine, unit: Unit) => void
 }
 
 export const folders: Readonly<Record<Unit, string>> = { node: '/var/lib/muster', booth: '/var/lib/booth' }
-
-export function createWorld(
-  setup: Setup,
-  facts: readonly CibFacts[],
-  seed: number,
-  log?: (line: string) => void,
-): World {
-  const r = random(seed).fork(3)
-  const clock = simClock()
-  const machines: Machine[] = []
-  const satellites: Machine[] = []
-  const links = {
-    ...roughLinks,
-    ...r.pick([{ least: 0.3, most: 0.3 }, { most: 1 }, { most: 8 }]),
-    loss: 0,
-    duplicate: r.pick([0, 0.01]),
-  }
-  const net = simNet(clock, r.fork(0), links, ({ to, message }) => {
-    const datagram = message as Datagram
-    machines[to]?.processes.get(datagram.unit)?.receivers.get(datagram.link)?.(datagram)
-  })
-  const sites = setup.sites.map(
-    (site, i): Site => ({
-      ...site,
-      ...(facts[i] as CibFacts),
-      currentConf: site.conf,
-      machines: [],
-      remotes: [],
-      rewired: new Map(),
-    }),
-  )
-  const world: World = {
-    setup,
-    clock,
-    net,
-    sites,
-    machines,
-    satellites,
-    faults: new Set(),
-    observers: [],
-    log: (source, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${source}: ${text}`),
-  }
-  const drift = r.pick([0, 0.01])
-  // The worst case for a lease: the clocks of the site that gets the ticket first are slow, and all others fast.
-  const opposed = setup.booth !== undefined && r.chance(0.4)
-
-  function add(name: string, site: Site | undefined, nodeid: NodeId, units: readonly Unit[], to = machines): void {
-    const index = machines.length + satellites.length
-    const has = (kind: Kind) => (): boolean => faultOn(world, machine, kind) !== undefined
-    const machine: Machine = {
-      index,
-      name,
-      site,
-      nodeid,
-      units,
-      r: r.fork(100 + index),
-      rate: opposed ? (site === sites[0] ? 0.99 : 1.01) : 1 + drift * r.between(-1, 1),
-      disk: createDisk(r.fork(1000 + index), clock.now, { full: has('disk-full'), fsyncFails: has('fsync-fails') }),
-      processes: new Map(),
-      resources: new Map(),
-      definitions: new Map(),
-      health: new Map(),
-      revivals: new Map(),
-      agents: new Set(),
-      switchedOff: new Set(),
-      closedPaths: new Set(),
-      notBefore: { boot: r.between(0, 1000), node: 0, booth: 0 },
-      sockets: new Set(),
-      on: false,
-      bootedAt: 0,
-      busyAt: 0,
-      resumedAt: -1,
-    }
-    to.push(machine)
-    site?.[to === machines ? 'machines' : 'remotes'].push(machine)
-  }
-  const fixedMembers = setup.booth?.floating === false
-  const { count = 0, remotes = 0 } = setup.satellites ?? {}
-  for (const site of sites)
-    for (const [i, name] of namesIn(site).entries())
-      add(name, site, site.conf.nodes[i]?.id ?? 0, fixedMembers && i === 0 ? ['node', 'booth'] : ['node'])
-  for (const { name, nodeid } of setup.spares ?? []) {
-    add(name, sites[0], nodeid, ['node'])
-    const spare = sites[0]?.machines.pop() as Machine
-    spare.retired = true
-  }
-  if (setup.booth) add(arbitrator, undefined, 0, ['booth'])
-  for (const name of setup.booth?.changes ? spareArbitrators : []) add(name, undefined, 0, ['booth'])
-  for (let i = 0; i < count; i++)
-    add(satelliteName(i), i < remotes ? sites[0] : undefined, firstSatellite + i, ['node'], satellites)
-  return world
-}
 
 /** The machine that runs the booth member of this machine's site, or else the site's first machine. */
 export function memberOf(machine: Machine): Machine {
@@ -298,6 +222,14 @@ export function memberOf(machine: Machine): Machine {
 export function faultOn(world: World, { name }: Machine, kind: Kind): Fault | undefined {
   for (const fault of world.faults) if (fault.kind === kind && fault.on.includes(name)) return fault
   return undefined
+}
+
+/** Whether the machine has a fault of one of these kinds, or has had one in the last `ms`. */
+export function hadFault(world: World, { name }: Machine, kinds: readonly Kind[], ms: number): boolean {
+  const isIt = ({ kind, on }: Fault): boolean => kinds.includes(kind) && on.includes(name)
+  for (const fault of world.faults) if (isIt(fault)) return true
+  for (const [fault, endedAt] of world.pastFaults) if (world.clock.now() - endedAt <= ms && isIt(fault)) return true
+  return false
 }
 
 export function connected(world: World, a: Machine, b: Machine): boolean {
@@ -315,11 +247,17 @@ export function report(world: World, machine: Machine, signal: object): void {
 const gateProperties = ['once', 'oppositesApart', 'withQuorum', 'crash', 'livelock']
 
 export function violate(world: World, property: string, text: string): void {
-  if (world.setup.proposals && !gateProperties.includes(property)) return
-  world.violation ??= { property, at: Math.round(world.clock.now()), text }
+  if (world.violation || (world.setup.proposals && !gateProperties.includes(property))) return
+  const cause = world.explain?.(property)
+  const violation = { property, at: Math.round(world.clock.now()), text, ...(cause && { known: cause.name }) }
+  if (cause && !world.known.some(one => one.known === cause.name && one.property === property)) {
+    world.log('check', `${property} is violated by the known failure ${cause.name}: ${text}`)
+    world.known.push(violation)
+  }
+  if (cause?.endsRun !== false) world.violation = violation
 }
 
-/** Whether the daemon has started, and has neither ended nor been stopped by SIGSTOP. */
+/** Whether the daemon has started, and has neither ended nor been stopped by SIGSTOP or a pause. */
 export function isRunning(machine: Machine, unit: Unit): boolean {
   const process = machine.processes.get(unit)
   return process?.daemon !== undefined && !process.stopped
@@ -352,6 +290,8 @@ export function setPower(world: World, machine: Machine, on: boolean): void {
   world.log(machine.name, on ? '[boots]' : '[is off]')
   if (on) machine.bootedAt = world.clock.now()
   else {
+    machine.paused = undefined
+    machine.stoodStill = { monotonic: 0, wall: 0 }
     for (const process of machine.processes.values()) endProcess(world, process)
     for (const agent of machine.agents) agent.kill()
     machine.resources.clear()

@@ -1,15 +1,14 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { gzipSync } from 'node:zlib'
-import type { RecordingSystem, System } from '../../../src/runtime/daemon/system.ts'
-import { every } from '../../../src/runtime/host/clock.ts'
-import { changeNow } from '../../../src/runtime/host/file-work.ts'
-import type { FileChange, Files } from '../../../src/runtime/host/files.ts'
-import type { SegmentFiles } from '../../../src/runtime/host/segment-files.ts'
-import { fileCallWitness, witnessFileCall } from '../../../src/runtime/host/witness.ts'
-import type { Machine, Process, World } from '../../../src/simulate/cluster/world.ts'
-import type { FileCall } from '../../../src/trace/observations.ts'
-import { segmentName } from '../../../src/trace/segments.ts'
+import type { RecordingSystem, System } from '../../runtime/daemon/system.ts'
+import { type Clock, every } from '../../runtime/host/clock.ts'
+import { changeNow } from '../../runtime/host/file-work.ts'
+import type { FileChange, Files } from '../../runtime/host/files.ts'
+import type { SegmentFiles } from '../../runtime/host/segment-files.ts'
+import { fileCallWitness, witnessFileCall } from '../../runtime/host/witness.ts'
+import type { FileCall } from '../../trace/observations.ts'
+import { changeInPool } from './delays.ts'
+import { failure } from './disk.ts'
+import { faultOn, type Machine, type Process, type World } from './world.ts'
 
 /** The segments of one recording on one machine. */
 export interface Store {
@@ -37,7 +36,7 @@ export function recordDaemons(world: World): Store[] {
     const origin = clock.wall() - clock.now()
     const recording: RecordingSystem = {
       clock: { now: () => origin + clock.now(), every: (ms, tick) => every(clock, ms, tick) },
-      segmentFiles: folder => segmentsOf(storeOf(machine, path.basename(folder)), process),
+      segmentFiles: folder => segmentsOf(world, process, clock, storeOf(machine, path.basename(folder))),
       clockName: () => `${machine.index} ${machine.bootedAt}`,
     }
     return { storeLimit, system: { ...system, recording, files: witnessed(system.files) } }
@@ -45,34 +44,27 @@ export function recordDaemons(world: World): Store[] {
   return stores
 }
 
-/** Writes a store below a folder of its machine, and returns its files. */
-export function writeStore({ machine, name, segments }: Store, folder: string): string[] {
-  const own = path.join(folder, machine.name, 'traces', name)
-  mkdirSync(own, { recursive: true })
-  return segments.map(({ time, text }, i) => {
-    const file = path.join(own, segmentName({ number: i + 1, time }))
-    writeFileSync(file, gzipSync(text, { level: 1 }))
-    return file
-  })
-}
-
 /** A process that ends loses what it has not flushed. */
-function segmentsOf({ segments }: Store, process: Process): SegmentFiles {
+function segmentsOf(world: World, process: Process, clock: Clock, { segments }: Store): SegmentFiles {
   let pending = ''
-  const flush = async (): Promise<number> => {
-    const last = segments.at(-1)
-    if (last && process.alive) last.text += pending
-    pending = ''
-    return 0
-  }
+  const write = (sync: boolean, then?: () => void): Promise<void> =>
+    changeInPool(world, process, clock, sync ? 'synced' : 'cached', () => {
+      if (faultOn(world, process.machine, 'disk-full')) throw failure('ENOSPC', 'no space left on device')
+      const last = segments.at(-1)
+      if (last) last.text += pending
+      pending = ''
+      then?.()
+    })
   return {
-    begin: time => flush().then(() => void (process.alive && segments.push({ time, text: '' }))),
+    begin: time => write(false, () => segments.push({ time, text: '' })),
     compress: async text => {
       pending += text
     },
-    flush,
-    end: async () => void (await flush()),
-    abandon: async () => undefined,
+    flush: sync => write(sync).then(() => 0),
+    end: () => write(true),
+    abandon: async () => {
+      pending = ''
+    },
   }
 }
 
