@@ -384,8 +384,7 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Schedu
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
- * Satellites do not
- * record migrations, so nothing migrates in a cluster that has any.
+ * Satellites do not record migrations, so nothing migrates in a cluster that has any.
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -413,9 +412,9 @@ export function withoutPromotableMigrations(cib: Cib): Cib {
   const names = migratable(cib)
   const barred = setOf<string>(
     (size(names) === 0 ? List.of<number>() : indices(cib.resources)).items.filter(
-      e => has(names, itemAt(cib.resources, e, '211:11').name) &&
-        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '211:83'), '211:69'))
-    ).map(e => itemAt(cib.resources, e, '209:5').name),
+      e => has(names, itemAt(cib.resources, e, '210:11').name) &&
+        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '210:83'), '210:69'))
+    ).map(e => itemAt(cib.resources, e, '208:5').name),
   )
   return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
 }
@@ -442,18 +441,18 @@ export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
   const names = migratable(cib2)
   for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
-    let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, n, '229:29'))
+    let own: NodeHistory = nodeHistoryOf(itemAt(cib2.nodes, n, '228:29'))
     for (const i2 of indices(own.histories).items.filter(
-      i => has(names, itemAt(own.histories, i, '233:13').name) &&
-        itemAt(own.histories, i, '233:60').outcomes.items.some(o => o.latest)
+      i => has(names, itemAt(own.histories, i, '232:13').name) &&
+        itemAt(own.histories, i, '232:60').outcomes.items.some(o => o.latest)
     )) {
       own = alter(own, {
         histories: replaceAt(
           own.histories,
           i2,
-          alter(itemAt(own.histories, i2, '235:7'), {
+          alter(itemAt(own.histories, i2, '234:7'), {
             outcomes: new List<OpHistoryEntry>(
-              itemAt(own.histories, i2, '239:18').outcomes.items.map(
+              itemAt(own.histories, i2, '238:18').outcomes.items.map(
                 o2 => isActionEntry(o2) &&
                   o2.task === taskMonitor &&
                   o2.status === statusDone &&
@@ -463,11 +462,11 @@ export function withReprobesAsStops(cib: Cib): Cib {
               ),
             ),
           }),
-          '235:7',
+          '234:7',
         ),
       })
       cib2 = alter(cib2, {
-        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '241:39'), own), '241:7'),
+        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '240:39'), own), '240:7'),
       })
     }
   }
@@ -482,7 +481,7 @@ export function withReprobesAsStops(cib: Cib): Cib {
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '251:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '250:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -499,8 +498,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '261:39'), alter(own, { histories })),
-          '261:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '260:39'), alter(own, { histories })),
+          '260:7',
         ),
       })
     }
@@ -555,9 +554,9 @@ export function deadlockedMigrations(transition: Transition): SortedSet<string> 
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '300:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '299:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '298:20').resource ?? 0, '298:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '297:20').resource ?? 0, '297:5').name),
   )
 }
 
@@ -588,15 +587,15 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
 export function routesOf(steps: SortedMap<number, Step>, work: SchedulerState): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), taskMigrateTo, taskMigrateFrom)).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '327:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '326:23').resource ?? 0)] as const
     ),
   )
 }
 
 export function routeOf(work: SchedulerState, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '333:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '334:24').place ?? 0, '334:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '332:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '333:24').place ?? 0, '333:13').name,
   })
 }
 

@@ -189,8 +189,7 @@ fn endsBrokenMigration(steps: map<int, Step>, work: SchedulerState): bool =
 
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
 /// partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
-/// Satellites do not
-/// record migrations, so nothing migrates in a cluster that has any.
+/// Satellites do not record migrations, so nothing migrates in a cluster that has any.
 fn withSafeMigrations(cib: Cib): Cib {
   if migratable(cib) == {} { return cib }
   var barred = dependentsOfAll(cib, dependencies(cib))
