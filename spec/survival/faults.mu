@@ -3,8 +3,7 @@
 
 use policy/ocf: exitError, exitFailedPromoted, exitNotRunning, exitOk, exitPromoted, statusDone, statusPending,
   taskMonitor, taskStart, taskStop
-use cluster/outcomes: AgentResult, Job, NodeHistory, mayRun, showsFailure, withFailuresCleared, nodeHistoryOf, runs,
-  emptyHistory
+use cluster/outcomes: AgentResult, Job, NodeHistory, mayRun, showsFailure, withFailuresCleared, runs, emptyHistory
 use cluster/peers: asLost, asFenced, asOnline
 use policy/cib: Cib, History, NodeEntry, OpHistoryEntry, Promotion
 use policy/unpack/nodes: isSatellite

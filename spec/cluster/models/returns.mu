@@ -3,7 +3,7 @@
 use cluster/controller: Controller
 use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/properties: PoweredOn
-use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms
+use cluster/models/abstract-ring: DaemonExited, Gone, Part, Rooms
 use cluster/models/cibs: sized
 use cluster/models/world: Controlled
 
