@@ -666,18 +666,18 @@ export interface ControllerConfig {
    * transition has to wait for.
    */
   readonly window: number
-  /** Whether members compare digests of their plans. Daemons do. Most models compare the replicas themselves. */
+  /** Whether members compare digests of their plans. Most models compare the replicas themselves. */
   readonly comparesPlans: boolean
   /**
-   * Whether members carry their records of roles across rings. Daemons do. A model can leave this message out if its histories show
+   * Whether members carry their records of roles across rings. A model can leave this message out if its histories show
    * every role, because the records are then rebuilt from those.
    */
   readonly carriesRoles: boolean
-  /** Whether an error in the planner is survived. Daemons do. Most models report it as a runtime error. */
+  /** Whether an error in the planner is survived. Most models report it as a runtime error. */
   readonly survivesFailedPlans: boolean
   /** Whether `Proposal` has an effect. Only the checks of the gate set this. */
   readonly takesProposals: boolean
-  /** Whether `cluster/controller/sightings` applies. Daemons set this. */
+  /** Whether `cluster/controller/sightings` applies. */
   readonly awaitsSaves: boolean
 }
 
@@ -4766,11 +4766,11 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'joining', shape: { kind: 'duration' }, optional: true },
     { name: 'parting', shape: { kind: 'duration' }, optional: true },
     { name: 'window', shape: { kind: 'int' }, optional: true },
-    { name: 'comparesPlans', shape: { kind: 'bool' }, optional: true },
-    { name: 'carriesRoles', shape: { kind: 'bool' }, optional: true },
-    { name: 'survivesFailedPlans', shape: { kind: 'bool' }, optional: true },
+    { name: 'comparesPlans', shape: { kind: 'bool' }, optional: true, deployed: true },
+    { name: 'carriesRoles', shape: { kind: 'bool' }, optional: true, deployed: true },
+    { name: 'survivesFailedPlans', shape: { kind: 'bool' }, optional: true, deployed: true },
     { name: 'takesProposals', shape: { kind: 'bool' }, optional: true },
-    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true },
+    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     joining: () => 20000,
@@ -4781,6 +4781,12 @@ const settingsOfController: Settings<ControllerConfig> = {
     survivesFailedPlans: () => false,
     takesProposals: () => false,
     awaitsSaves: () => false,
+  },
+  deployed: {
+    comparesPlans: () => true,
+    carriesRoles: () => true,
+    survivesFailedPlans: () => true,
+    awaitsSaves: () => true,
   },
   requires: [],
 }
@@ -5553,7 +5559,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   ],
   sites,
   rules,
-  configure: (self, given) => configure(settingsOfController, self, given),
+  configure: (self, given, deployed) => configure(settingsOfController, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),

@@ -230,9 +230,7 @@ const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers',
 export interface FenceSchedulerConfig {
   /** The pause between two rounds. */
   readonly pause: number
-  /**
-   * Whether a call is proposed again if its consent was slow. Daemons set this, because consent waits for the members' disks.
-   */
+  /** Whether a call is proposed again if its consent was slow. Consent waits for the members' disks. */
   readonly renewsConsent: boolean
 }
 
@@ -1026,11 +1024,14 @@ function remaining(x: FenceSchedulerReading, node: NodeId, from2: NodeId, succee
 const settings: Settings<FenceSchedulerConfig> = {
   fields: [
     { name: 'pause', shape: { kind: 'duration' }, optional: true },
-    { name: 'renewsConsent', shape: { kind: 'bool' }, optional: true },
+    { name: 'renewsConsent', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     pause: () => 10000,
     renewsConsent: () => false,
+  },
+  deployed: {
+    renewsConsent: () => true,
   },
   requires: [],
 }
@@ -1224,7 +1225,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   ],
   sites,
   rules,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given, deployed) => configure(settings, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

@@ -632,11 +632,9 @@ export interface ReplicatorConfig {
   readonly comparesDigests: boolean
   /** Whether the runtime answers `CheckSpace` and `CheckStored`. Without that, every save succeeds. */
   readonly checksStorage: boolean
-  /**
-   * Whether `cluster/replication/commits` applies. Daemons set this. Without it, every stored change counts as committed.
-   */
+  /** Whether `cluster/replication/commits` applies. Without it, every stored change counts as committed. */
   readonly tracksCommits: boolean
-  /** Whether `cluster/replication/slow-saves` applies. Daemons set this. */
+  /** Whether `cluster/replication/slow-saves` applies. */
   readonly awaitsSaves: boolean
   /** The newest version of the controllers' protocol that this node has. */
   readonly protocol: number
@@ -2342,10 +2340,10 @@ function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<s
 
 const settingsOfReplicator: Settings<ReplicatorConfig> = {
   fields: [
-    { name: 'comparesDigests', shape: { kind: 'bool' }, optional: true },
-    { name: 'checksStorage', shape: { kind: 'bool' }, optional: true },
-    { name: 'tracksCommits', shape: { kind: 'bool' }, optional: true },
-    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true },
+    { name: 'comparesDigests', shape: { kind: 'bool' }, optional: true, deployed: true },
+    { name: 'checksStorage', shape: { kind: 'bool' }, optional: true, deployed: true },
+    { name: 'tracksCommits', shape: { kind: 'bool' }, optional: true, deployed: true },
+    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true, deployed: true },
     { name: 'protocol', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
@@ -2354,6 +2352,12 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
     tracksCommits: () => false,
     awaitsSaves: () => false,
     protocol: () => protocolVersion,
+  },
+  deployed: {
+    comparesDigests: () => true,
+    checksStorage: () => true,
+    tracksCommits: () => true,
+    awaitsSaves: () => true,
   },
   requires: [],
 }
@@ -2714,7 +2718,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   ],
   sites: sitesOfReplicator,
   rules: rulesOfReplicator,
-  configure: (self, given) => configure(settingsOfReplicator, self, given),
+  configure: (self, given, deployed) => configure(settingsOfReplicator, self, given, deployed),
   initial: (context, kept) => firstState(rulesOfReplicator, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfReplicator, context, state, input, watch),
   quick: quickStep(rulesOfReplicator, copyOfReplicator, settleOfReplicator),

@@ -109,7 +109,7 @@ export function savedBefore(msg: ControllerMessage): string | null {
 export interface ControllerWordsConfig {
   /** The fragment size, in bytes. */
   readonly largestPart: number
-  /** Whether the messages of `savedBefore` wait for their saves. Daemons set this. */
+  /** Whether the messages of `savedBefore` wait for their saves. */
   readonly awaitsSaves: boolean
 }
 
@@ -262,11 +262,14 @@ function deliverBody(x: ControllerWordsWork, body2: string, peer: NodeId): void 
 const settings: Settings<ControllerWordsConfig> = {
   fields: [
     { name: 'largestPart', shape: { kind: 'int' }, optional: true },
-    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true },
+    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     largestPart: () => 262144,
     awaitsSaves: () => false,
+  },
+  deployed: {
+    awaitsSaves: () => true,
   },
   requires: [],
 }
@@ -328,7 +331,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   emits: [MulticastShape, AnnouncedShape, AwaitSaveShape, MessageQueuedShape],
   sites,
   rules,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given, deployed) => configure(settings, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

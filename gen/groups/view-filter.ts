@@ -206,7 +206,7 @@ export interface ViewFilterConfig {
   readonly enabled: boolean
   /** The name of the first group. A stored view stays with its name when this changes. */
   readonly firstName: string
-  /** Whether this node takes part in further groups. Daemons set this. */
+  /** Whether this node takes part in further groups. */
   readonly opens: boolean
   /** The nodes that take part in the exchange, with or without a process. The default is every node of the ring. */
   readonly participants: SortedSet<NodeId> | null
@@ -217,7 +217,7 @@ export interface ViewFilterConfig {
    * absent, until `NodesDown` or `NameWinner`.
    */
   readonly uniqueQuorum: boolean
-  /** Whether `Ready` waits for the save of its view (see `totem/saves`). Daemons set this. */
+  /** Whether `Ready` waits for the save of its view (see `totem/saves`). */
   readonly awaitsSaves: boolean
 }
 
@@ -1097,11 +1097,11 @@ const settings: Settings<ViewFilterConfig> = {
   fields: [
     { name: 'enabled', shape: { kind: 'bool' }, optional: true },
     { name: 'firstName', shape: { kind: 'text' }, optional: true },
-    { name: 'opens', shape: { kind: 'bool' }, optional: true },
+    { name: 'opens', shape: { kind: 'bool' }, optional: true, deployed: true },
     { name: 'participants', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } }, optional: true },
     { name: 'present', shape: { kind: 'bool' }, optional: true },
     { name: 'uniqueQuorum', shape: { kind: 'bool' }, optional: true },
-    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true },
+    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     enabled: () => false,
@@ -1111,6 +1111,10 @@ const settings: Settings<ViewFilterConfig> = {
     present: () => true,
     uniqueQuorum: () => true,
     awaitsSaves: () => false,
+  },
+  deployed: {
+    opens: () => true,
+    awaitsSaves: () => true,
   },
   requires: [
     {
@@ -1303,7 +1307,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   ],
   sites,
   rules,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given, deployed) => configure(settings, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

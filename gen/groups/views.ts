@@ -315,7 +315,7 @@ export interface ViewsConfig {
   readonly group: string | null
   /** The names of the other configured groups. */
   readonly further: SortedSet<string>
-  /** Whether applications may open groups. Daemons set this. */
+  /** Whether applications may open groups. */
   readonly opens: boolean
   /**
    * The list of participants that the filter has, or the empty set. An opened group needs the same list on all its nodes.
@@ -713,7 +713,7 @@ const settings: Settings<ViewsConfig> = {
   fields: [
     { name: 'group', shape: { kind: 'option', of: { kind: 'text' } }, optional: true },
     { name: 'further', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
-    { name: 'opens', shape: { kind: 'bool' }, optional: true },
+    { name: 'opens', shape: { kind: 'bool' }, optional: true, deployed: true },
     { name: 'listed', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
     { name: 'underWay', shape: { kind: 'int' }, optional: true },
   ],
@@ -723,6 +723,9 @@ const settings: Settings<ViewsConfig> = {
     opens: () => false,
     listed: () => emptySet<NodeId>(),
     underWay: () => 1048576,
+  },
+  deployed: {
+    opens: () => true,
   },
   requires: [],
 }
@@ -863,7 +866,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   ],
   sites,
   rules,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given, deployed) => configure(settings, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

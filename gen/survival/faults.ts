@@ -351,7 +351,7 @@ export function asRecorded(cib: Cib): ClusterState {
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '129:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '128:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
@@ -361,16 +361,16 @@ export function failedEverywhere(cib: Cib, name2: string): boolean {
 export function bringAllUp(cluster: ClusterState, setup: FixedSetup): ClusterState {
   let cluster2: ClusterState = cluster
   const satellites = setOf<number>(
-    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '133:78'))),
+    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '132:78'))),
   )
   for (const h2 of union(ringNodes(cluster2.cib), satellites).items) {
-    if (!isUp(itemAt(cluster2.cib.nodes, h2, '135:17'))) {
+    if (!isUp(itemAt(cluster2.cib.nodes, h2, '134:17'))) {
       cluster2 = rejoinNode(cluster2, setup, h2)
     }
   }
   for (const h3 of union(ringNodes(cluster2.cib), satellites).items) {
     const transient = withoutAttributes(
-      concat(itemAt(cluster2.cib.nodes, h3, '138:39').transient, itemAt(setup.attributes, h3, '138:72')),
+      concat(itemAt(cluster2.cib.nodes, h3, '137:39').transient, itemAt(setup.attributes, h3, '137:72')),
       setOf<string>(['shutdown', 'terminate']),
     )
     cluster2 = alter(cluster2, {
@@ -378,8 +378,8 @@ export function bringAllUp(cluster: ClusterState, setup: FixedSetup): ClusterSta
         nodes: replaceAt(
           cluster2.cib.nodes,
           h3,
-          asOnline(itemAt(cluster2.cib.nodes, h3, '139:38'), alter(historyAt(cluster2, h3), { transient })),
-          '139:5',
+          asOnline(itemAt(cluster2.cib.nodes, h3, '138:38'), alter(historyAt(cluster2, h3), { transient })),
+          '138:5',
         ),
       }),
     })
@@ -403,17 +403,17 @@ export function withPromotionScores(
   let cluster2: ClusterState = cluster
   for (const [h, score] of pairs(scores)) {
     const others = new List<Promotion>(
-      itemAt(cluster2.cib.nodes, h, '149:30').promotions.items.filter(p => p.name !== name2),
+      itemAt(cluster2.cib.nodes, h, '148:30').promotions.items.filter(p => p.name !== name2),
     )
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h,
-          alter(itemAt(cluster2.cib.nodes, h, '150:5'), {
+          alter(itemAt(cluster2.cib.nodes, h, '149:5'), {
             promotions: append(others, Promotion$({ name: name2, number: null, score })),
           }),
-          '150:5',
+          '149:5',
         ),
       }),
     })
@@ -509,7 +509,7 @@ export function partitionOf(given2: ClusterState, side: SortedSet<number>): Clus
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '216:52')), '216:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '215:52')), '215:21'),
       }),
     })
   }
@@ -528,10 +528,10 @@ export function isolatedView(cluster: ClusterState, h: number): ClusterState {
  */
 export function disconnectNode(cluster: ClusterState, survey: Survey, h: number): ClusterState {
   let cluster2: ClusterState = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '228:14')
+  const node = itemAt(cluster2.cib.nodes, h, '227:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '231:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '230:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
@@ -543,7 +543,7 @@ export function disconnectNode(cluster: ClusterState, survey: Survey, h: number)
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '238:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '237:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
@@ -562,7 +562,7 @@ export function disconnectNode(cluster: ClusterState, survey: Survey, h: number)
  */
 export function rejoinNode(cluster: ClusterState, setup: FixedSetup, h: number): ClusterState {
   let cluster2: ClusterState = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '252:14')
+  const node = itemAt(cluster2.cib.nodes, h, '251:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -574,12 +574,12 @@ export function rejoinNode(cluster: ClusterState, setup: FixedSetup, h: number):
           alter(node, { promotions: List.of<Promotion>() }),
           alter(emptyHistory, {
             transient: withoutAttributes(
-              itemAt(setup.attributes, h, '258:36'),
+              itemAt(setup.attributes, h, '257:36'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '255:3',
+        '254:3',
       ),
     }),
   })
@@ -598,8 +598,8 @@ export function setNodeFlag(cluster: ClusterState, h: number, name2: string, isS
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        withNodeFlag(itemAt(cluster2.cib.nodes, h, '269:40'), name2, isSet),
-        '269:3',
+        withNodeFlag(itemAt(cluster2.cib.nodes, h, '268:40'), name2, isSet),
+        '268:3',
       ),
     }),
   })

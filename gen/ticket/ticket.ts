@@ -277,10 +277,7 @@ export interface TicketConfig {
   readonly assisted: boolean
   /** Whether the member runs as a resource of its site's cluster; see `ticket/floating`. */
   readonly floating: boolean
-  /**
-   * For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. Daemons set this; safety models do
-   * not.
-   */
+  /** For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. */
   readonly inquires: boolean
   /** The position of each site in booth.conf. Without it, the lower id wins a tie. */
   readonly positions: SortedMap<NodeId, number>
@@ -451,7 +448,7 @@ function fresh({ config }: TicketGiven): TicketState {
     revoking: false,
     vacant: false,
     complete: false,
-    promisedFor: int(config.expire + config.acquireAfter, '120:29'),
+    promisedFor: int(config.expire + config.acquireAfter, '119:29'),
     committed: -1,
     votedFor: null,
     reason: 'TicketLost',
@@ -734,16 +731,16 @@ function onStart(x: TicketWork): void {
   if (x.asked(189, tracksVacancy(x) && state.leader === self)) {
     state.vacant = x.wrote(190, true)
   }
-  state.promisedFor = x.wrote(191, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '236:37')))
+  state.promisedFor = x.wrote(191, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '235:37')))
   if (x.asked(192, isBlank(x))) {
-    x.arm(restartWait, delay(state.promisedFor, '237:20'))
+    x.arm(restartWait, delay(state.promisedFor, '236:20'))
   }
   if (x.asked(193, state.granted || isBlank(x) && config.reports)) {
     state.active = x.wrote(194, true)
   }
   state.unverified = x.wrote(195, waitsForStop(x) && state.active && config.assisted)
   if (x.asked(196, withholdsVoteWhileActive(x) && state.active)) {
-    x.arm(hold, delay(state.promisedFor, '240:48'))
+    x.arm(hold, delay(state.promisedFor, '239:48'))
   }
   if (x.asked(197, state.granted && !revokesOldGrant(x))) {
     x.arm(inherited, config.expire)
@@ -758,7 +755,7 @@ function onStart(x: TicketWork): void {
     if (x.asked(202, guardsPromisedTerm(x))) {
       state.pledged = x.wrote(203, Math.max(state.term, state.lastOwned))
     }
-    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '248:7'))
+    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '247:7'))
   } else {
     x.arm(retryTimeout, config.timeout)
     inquireLater(x)
@@ -1145,7 +1142,7 @@ function onInquiry(x: TicketWork): void {
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(
     inquiry,
-    delay(int(config.timeout * int(config.retries + 1, '210:37'), '210:19'), 'spec/ticket/status-exchange.mu:69:5'),
+    delay(int(config.timeout * int(config.retries + 1, '209:37'), '209:19'), 'spec/ticket/status-exchange.mu:69:5'),
   )
 }
 
@@ -1533,7 +1530,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '190:18'), 'spec/ticket/election.mu:269:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '189:18'), 'spec/ticket/election.mu:269:9'))
     }
     if (x.asked(365, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
@@ -1543,18 +1540,18 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
 
 function onRetryTimeoutInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(366, int(2 * mine(x), '315:8') > size(members(x)))) {
+  if (x.asked(366, int(2 * mine(x), '314:8') > size(members(x)))) {
     win(x)
   } else {
     if (x.asked(
       367,
-      int(2 * mine(x), '319:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
+      int(2 * mine(x), '318:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
     )) {
       state.committed = x.wrote(368, state.term)
     }
     x.become(369, 'Follower')
     state.votedFor = x.wrote(370, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '324:7', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '323:7', 0))
   }
 }
 
@@ -1626,7 +1623,7 @@ function clearStoredState(x: TicketWork): void {
   state.revoking = x.wrote(11, false)
   state.vacant = x.wrote(12, false)
   state.complete = x.wrote(13, false)
-  state.promisedFor = x.wrote(14, int(config.expire + config.acquireAfter, '266:20'))
+  state.promisedFor = x.wrote(14, int(config.expire + config.acquireAfter, '265:20'))
 }
 
 /**
@@ -1652,7 +1649,7 @@ function joinProtocol(x: TicketWork): void {
     ),
   )
   if (x.asked(19, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '196:16'), 'spec/ticket/floating.mu:41:17'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '195:16'), 'spec/ticket/floating.mu:41:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(retryTimeout, config.timeout)
@@ -1701,7 +1698,7 @@ function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void
     24,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '208:19'), 'spec/ticket/bidding.mu:40:5'))
+  x.arm(damping, delay(int(5 * config.expire, '207:19'), 'spec/ticket/bidding.mu:40:5'))
   release(x)
 }
 
@@ -1796,7 +1793,7 @@ function handOver(x: TicketWork): void {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '204:37'), '204:19') + config.timeout, '204:19'),
+          int(int(config.timeout * int(config.retries + 1, '203:37'), '203:19') + config.timeout, '203:19'),
           'spec/ticket/handover.mu:156:24',
         ),
       )
@@ -1881,7 +1878,7 @@ function inquireLater(x: TicketWork): void {
   if (x.asked(62, config.inquires && learnsMissedGrants(x) && isSite(x))) {
     x.arm(
       inquiry,
-      delay(int(config.timeout * int(config.retries + 1, '210:37'), '210:19'), 'spec/ticket/status-exchange.mu:62:64'),
+      delay(int(config.timeout * int(config.retries + 1, '209:37'), '209:19'), 'spec/ticket/status-exchange.mu:62:64'),
     )
   }
 }
@@ -1968,7 +1965,7 @@ function sendHeartbeat(x: TicketWork): void {
     x.arm(
       pendingLease,
       delay(
-        int(config.expire - div(int(2 * config.expire, '194:52'), config.drift, '194:52'), '194:36'),
+        int(config.expire - div(int(2 * config.expire, '193:52'), config.drift, '193:52'), '193:36'),
         'spec/ticket/lease.mu:69:7',
       ),
     )
@@ -2323,7 +2320,7 @@ function beginRequest(x: TicketWork, request: Request): void {
 function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
   const { config, state } = x
   if (request === 'OfHeartbeat') {
-    const valid: number = promisesFullLease(x) ? config.expire : x.left('spec/ticket/ticket.mu:340:68', expires)
+    const valid: number = promisesFullLease(x) ? config.expire : x.left('spec/ticket/ticket.mu:339:68', expires)
     x.send(
       Heartbeat$({
         kind: 'Heartbeat',
@@ -2336,7 +2333,7 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
     )
   } else if (request === 'OfUpdate') {
     x.send(
-      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:343:47', expires) }),
+      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:342:47', expires) }),
       recipients,
     )
   } else {
@@ -2358,7 +2355,7 @@ function retransmit(x: TicketWork): void {
   const request = state.asked
   if (request !== null) {
     if (x.asked(170, state.retry < config.retries)) {
-      state.retry = x.wrote(171, int(state.retry + 1, '371:16'))
+      state.retry = x.wrote(171, int(state.retry + 1, '370:16'))
       sendRequest(x, request, without(members(x), state.acked))
       x.arm(retryTimeout, config.timeout)
     } else {
@@ -2772,7 +2769,7 @@ function isSilent({ config, state }: TicketReading): boolean {
 /** Whether site `a` wins a tie against site `b`. */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '228:73') < valueAt(config.positions, b, '228:95')
+    ? valueAt(config.positions, a, '227:73') < valueAt(config.positions, b, '227:95')
     : a < b
 }
 
@@ -2877,7 +2874,7 @@ const settings: Settings<TicketConfig> = {
     { name: 'reports', shape: { kind: 'bool' }, optional: true },
     { name: 'assisted', shape: { kind: 'bool' }, optional: true },
     { name: 'floating', shape: { kind: 'bool' }, optional: true },
-    { name: 'inquires', shape: { kind: 'bool' }, optional: true },
+    { name: 'inquires', shape: { kind: 'bool' }, optional: true, deployed: true },
     { name: 'positions', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, optional: true },
     { name: 'addresses', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, optional: true },
     { name: 'volatile', shape: { kind: 'bool' }, optional: true },
@@ -2900,6 +2897,9 @@ const settings: Settings<TicketConfig> = {
     positions: () => emptyMap<NodeId, number>(),
     addresses: () => emptyMap<NodeId, string>(),
     volatile: () => false,
+  },
+  deployed: {
+    inquires: ({ config }) => config.keeps === 'Registry',
   },
   requires: [
     {
@@ -2929,16 +2929,16 @@ const sitesOfTicket: readonly Site[] = [
   /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 90, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
   /* 3 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 90, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
   /* 4 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 91, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
-  /* 5 */ { kind: 'assign', file, line: 257, column: 5, text: 'leader := None', field: 'leader' },
-  /* 6 */ { kind: 'assign', file, line: 258, column: 5, text: 'term := 0', field: 'term' },
-  /* 7 */ { kind: 'assign', file, line: 259, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
-  /* 8 */ { kind: 'assign', file, line: 260, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 9 */ { kind: 'assign', file, line: 261, column: 5, text: 'granted := false', field: 'granted' },
-  /* 10 */ { kind: 'assign', file, line: 262, column: 5, text: 'active := false', field: 'active' },
-  /* 11 */ { kind: 'assign', file, line: 263, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 12 */ { kind: 'assign', file, line: 264, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 13 */ { kind: 'assign', file, line: 265, column: 5, text: 'complete := false', field: 'complete' },
-  /* 14 */ { kind: 'assign', file, line: 266, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
+  /* 5 */ { kind: 'assign', file, line: 256, column: 5, text: 'leader := None', field: 'leader' },
+  /* 6 */ { kind: 'assign', file, line: 257, column: 5, text: 'term := 0', field: 'term' },
+  /* 7 */ { kind: 'assign', file, line: 258, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
+  /* 8 */ { kind: 'assign', file, line: 259, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 9 */ { kind: 'assign', file, line: 260, column: 5, text: 'granted := false', field: 'granted' },
+  /* 10 */ { kind: 'assign', file, line: 261, column: 5, text: 'active := false', field: 'active' },
+  /* 11 */ { kind: 'assign', file, line: 262, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 12 */ { kind: 'assign', file, line: 263, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 13 */ { kind: 'assign', file, line: 264, column: 5, text: 'complete := false', field: 'complete' },
+  /* 14 */ { kind: 'assign', file, line: 265, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
   /* 15 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'become Init', field: 'phase' },
   /* 16 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 38, column: 5, text: 'complete := false', field: 'complete' },
   /* 17 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'not revoked' },
@@ -3033,21 +3033,21 @@ const sitesOfTicket: readonly Site[] = [
   /* 106 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 224, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
   /* 107 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 224, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
   /* 108 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 230, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 109 */ { kind: 'assign', file, line: 285, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 110 */ { kind: 'assign', file, line: 286, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 111 */ { kind: 'assign', file, line: 287, column: 5, text: 'asked := None', field: 'asked' },
-  /* 112 */ { kind: 'assign', file, line: 288, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 113 */ { kind: 'assign', file, line: 289, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 114 */ { kind: 'assign', file, line: 290, column: 5, text: 'forced := false', field: 'forced' },
-  /* 115 */ { kind: 'assign', file, line: 291, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 116 */ { kind: 'assign', file, line: 292, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 117 */ { kind: 'assign', file, line: 293, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 118 */ { kind: 'assign', file, line: 294, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 119 */ { kind: 'assign', file, line: 295, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 120 */ { kind: 'assign', file, line: 296, column: 5, text: 'former := None', field: 'former' },
-  /* 121 */ { kind: 'assign', file, line: 297, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 122 */ { kind: 'assign', file, line: 298, column: 5, text: 'released := None', field: 'released' },
-  /* 123 */ { kind: 'assign', file, line: 299, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
+  /* 109 */ { kind: 'assign', file, line: 284, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 110 */ { kind: 'assign', file, line: 285, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 111 */ { kind: 'assign', file, line: 286, column: 5, text: 'asked := None', field: 'asked' },
+  /* 112 */ { kind: 'assign', file, line: 287, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 113 */ { kind: 'assign', file, line: 288, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 114 */ { kind: 'assign', file, line: 289, column: 5, text: 'forced := false', field: 'forced' },
+  /* 115 */ { kind: 'assign', file, line: 290, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 116 */ { kind: 'assign', file, line: 291, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 117 */ { kind: 'assign', file, line: 292, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 118 */ { kind: 'assign', file, line: 293, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 119 */ { kind: 'assign', file, line: 294, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 120 */ { kind: 'assign', file, line: 295, column: 5, text: 'former := None', field: 'former' },
+  /* 121 */ { kind: 'assign', file, line: 296, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 122 */ { kind: 'assign', file, line: 297, column: 5, text: 'released := None', field: 'released' },
+  /* 123 */ { kind: 'assign', file, line: 298, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
   /* 124 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
   /* 125 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 17, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
   /* 126 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 18, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and not mayStand(why)', field: 'grantWaits' },
@@ -3089,16 +3089,16 @@ const sitesOfTicket: readonly Site[] = [
   /* 162 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 245, column: 5, text: 'committed := term', field: 'committed' },
   /* 163 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 246, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
   /* 164 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 247, column: 8, text: 'not safe' },
-  /* 165 */ { kind: 'assign', file, line: 330, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 166 */ { kind: 'assign', file, line: 331, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 167 */ { kind: 'assign', file, line: 332, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 168 */ { kind: 'assign', file, line: 333, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 169 */ { kind: 'when', file, line: 369, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
-  /* 170 */ { kind: 'if', file, line: 370, column: 8, text: 'retry < config.retries' },
-  /* 171 */ { kind: 'assign', file, line: 371, column: 7, text: 'retry := retry + 1', field: 'retry' },
-  /* 172 */ { kind: 'assign', file, line: 375, column: 7, text: 'asked := None', field: 'asked' },
-  /* 173 */ { kind: 'if', file, line: 377, column: 10, text: 'request == OfHeartbeat' },
-  /* 174 */ { kind: 'if', file, line: 379, column: 17, text: 'request == OfRevoke and revoking' },
+  /* 165 */ { kind: 'assign', file, line: 329, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 166 */ { kind: 'assign', file, line: 330, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 167 */ { kind: 'assign', file, line: 331, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 168 */ { kind: 'assign', file, line: 332, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 169 */ { kind: 'when', file, line: 368, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
+  /* 170 */ { kind: 'if', file, line: 369, column: 8, text: 'retry < config.retries' },
+  /* 171 */ { kind: 'assign', file, line: 370, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 172 */ { kind: 'assign', file, line: 374, column: 7, text: 'asked := None', field: 'asked' },
+  /* 173 */ { kind: 'if', file, line: 376, column: 10, text: 'request == OfHeartbeat' },
+  /* 174 */ { kind: 'if', file, line: 378, column: 17, text: 'request == OfRevoke and revoking' },
   /* 175 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 66, column: 8, text: 'electorate == None' },
   /* 176 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 66, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
   /* 177 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 67, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
@@ -3109,26 +3109,26 @@ const sitesOfTicket: readonly Site[] = [
   /* 182 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 73, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
   /* 183 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 74, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
   /* 184 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 76, column: 15, text: 'asked == Some(OfHeartbeat)' },
-  /* 185 */ { kind: 'if', file, line: 232, column: 8, text: 'config.volatile or config.floating' },
-  /* 186 */ { kind: 'when', file, line: 233, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
-  /* 187 */ { kind: 'if', file, line: 234, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 188 */ { kind: 'assign', file, line: 234, column: 66, text: 'committed := term', field: 'committed' },
-  /* 189 */ { kind: 'if', file, line: 235, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
-  /* 190 */ { kind: 'assign', file, line: 235, column: 51, text: 'vacant := true', field: 'vacant' },
-  /* 191 */ { kind: 'assign', file, line: 236, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
-  /* 192 */ { kind: 'if', file, line: 237, column: 8, text: 'isBlank()' },
-  /* 193 */ { kind: 'if', file, line: 238, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 194 */ { kind: 'assign', file, line: 238, column: 50, text: 'active := true', field: 'active' },
-  /* 195 */ { kind: 'assign', file, line: 239, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
-  /* 196 */ { kind: 'if', file, line: 240, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 197 */ { kind: 'if', file, line: 241, column: 8, text: 'granted and not revokesOldGrant()' },
-  /* 198 */ { kind: 'if', file, line: 241, column: 68, text: 'active' },
-  /* 199 */ { kind: 'if', file, line: 243, column: 8, text: 'waitsAfterRevoke() and revoked' },
-  /* 200 */ { kind: 'if', file, line: 244, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 201 */ { kind: 'assign', file, line: 246, column: 7, text: 'become Follower', field: 'phase' },
-  /* 202 */ { kind: 'if', file, line: 247, column: 10, text: 'guardsPromisedTerm()' },
-  /* 203 */ { kind: 'assign', file, line: 247, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
-  /* 204 */ { kind: 'assign', file, line: 269, column: 20, text: 'complete := true', field: 'complete' },
+  /* 185 */ { kind: 'if', file, line: 231, column: 8, text: 'config.volatile or config.floating' },
+  /* 186 */ { kind: 'when', file, line: 232, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
+  /* 187 */ { kind: 'if', file, line: 233, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 188 */ { kind: 'assign', file, line: 233, column: 66, text: 'committed := term', field: 'committed' },
+  /* 189 */ { kind: 'if', file, line: 234, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
+  /* 190 */ { kind: 'assign', file, line: 234, column: 51, text: 'vacant := true', field: 'vacant' },
+  /* 191 */ { kind: 'assign', file, line: 235, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
+  /* 192 */ { kind: 'if', file, line: 236, column: 8, text: 'isBlank()' },
+  /* 193 */ { kind: 'if', file, line: 237, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 194 */ { kind: 'assign', file, line: 237, column: 50, text: 'active := true', field: 'active' },
+  /* 195 */ { kind: 'assign', file, line: 238, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
+  /* 196 */ { kind: 'if', file, line: 239, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 197 */ { kind: 'if', file, line: 240, column: 8, text: 'granted and not revokesOldGrant()' },
+  /* 198 */ { kind: 'if', file, line: 240, column: 68, text: 'active' },
+  /* 199 */ { kind: 'if', file, line: 242, column: 8, text: 'waitsAfterRevoke() and revoked' },
+  /* 200 */ { kind: 'if', file, line: 243, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 201 */ { kind: 'assign', file, line: 245, column: 7, text: 'become Follower', field: 'phase' },
+  /* 202 */ { kind: 'if', file, line: 246, column: 10, text: 'guardsPromisedTerm()' },
+  /* 203 */ { kind: 'assign', file, line: 246, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
+  /* 204 */ { kind: 'assign', file, line: 268, column: 20, text: 'complete := true', field: 'complete' },
   /* 205 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 9, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
   /* 206 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 10, column: 5, text: 'resumed := true', field: 'resumed' },
   /* 207 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 11, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
@@ -3290,14 +3290,14 @@ const sitesOfTicket: readonly Site[] = [
   /* 363 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 264, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
   /* 364 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 265, column: 10, text: 'immediate' },
   /* 365 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 271, column: 10, text: 'phase != Candidate' },
-  /* 366 */ { kind: 'if', file, line: 315, column: 8, text: '2 * mine() > size(members())' },
-  /* 367 */ { kind: 'if', file, line: 319, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
-  /* 368 */ { kind: 'assign', file, line: 320, column: 9, text: 'committed := term', field: 'committed' },
-  /* 369 */ { kind: 'assign', file, line: 322, column: 7, text: 'become Follower', field: 'phase' },
-  /* 370 */ { kind: 'assign', file, line: 323, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 371 */ { kind: 'if', file, line: 353, column: 8, text: 'leader == Some(self)' },
-  /* 372 */ { kind: 'if', file, line: 355, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 373 */ { kind: 'if', file, line: 358, column: 15, text: 'config.floating and committed < 0' },
+  /* 366 */ { kind: 'if', file, line: 314, column: 8, text: '2 * mine() > size(members())' },
+  /* 367 */ { kind: 'if', file, line: 318, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
+  /* 368 */ { kind: 'assign', file, line: 319, column: 9, text: 'committed := term', field: 'committed' },
+  /* 369 */ { kind: 'assign', file, line: 321, column: 7, text: 'become Follower', field: 'phase' },
+  /* 370 */ { kind: 'assign', file, line: 322, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 371 */ { kind: 'if', file, line: 352, column: 8, text: 'leader == Some(self)' },
+  /* 372 */ { kind: 'if', file, line: 354, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 373 */ { kind: 'if', file, line: 357, column: 15, text: 'config.floating and committed < 0' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -3485,7 +3485,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   ],
   sites: sitesOfTicket,
   rules,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given, deployed) => configure(settings, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch, left) => takeStep(rules, context, state, input, watch, left),
   quick: quickStep(rules, copy, settle),

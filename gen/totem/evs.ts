@@ -206,7 +206,7 @@ export interface EvsConfig {
    */
   readonly renewAt: number
   /**
-   * The least count of ring sequence numbers that are reserved ahead (see `totem/evs/reservation`). Daemons set this.
+   * The least count of ring sequence numbers that are reserved ahead (see `totem/evs/reservation`). Each ring takes four.
    */
   readonly reserve: number
 }
@@ -1607,7 +1607,7 @@ const settings: Settings<EvsConfig> = {
     { name: 'answersStaleJoins', shape: { kind: 'bool' }, optional: true },
     { name: 'safe', shape: { kind: 'bool' }, optional: true },
     { name: 'renewAt', shape: { kind: 'int' }, optional: true },
-    { name: 'reserve', shape: { kind: 'int' }, optional: true },
+    { name: 'reserve', shape: { kind: 'int' }, optional: true, deployed: true },
   ],
   defaults: {
     token: () => 3000,
@@ -1626,6 +1626,9 @@ const settings: Settings<EvsConfig> = {
     safe: () => false,
     renewAt: () => 2000000000,
     reserve: () => 0,
+  },
+  deployed: {
+    reserve: () => 64,
   },
   requires: [
     { holds: ({ config, self }) => has(config.peers, self), reason: 'this node is not in the nodelist' },
@@ -1961,7 +1964,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   ],
   sites,
   rules,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given, deployed) => configure(settings, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),

@@ -7,7 +7,7 @@ import type { Rec } from '../../src/core/value.ts'
  * A ring node saves its durable state in the background, so a crash may lose the latest changes. A machine whose effect depends on a
  * save waits for it with these signals. All machines are saved together, and in order.
  *
- * Each such machine has a setting that daemons switch on. Without it the machine assumes, as the model checker does, that a step is
+ * Each such machine has a `deployed` setting for this. Without it the machine assumes, as the model checker does, that a step is
  * saved before its effects.
  */
 

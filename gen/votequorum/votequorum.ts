@@ -1386,7 +1386,7 @@ const settings: Settings<VotequorumConfig> = {
     { name: 'expectedVotesTracking', shape: { kind: 'bool' }, optional: true },
     { name: 'device', shape: { kind: 'option', of: DeviceShape }, optional: true },
     { name: 'promises', shape: PromisesShape, optional: true },
-    { name: 'speaking', shape: SpeakingShape, optional: true },
+    { name: 'speaking', shape: SpeakingShape, optional: true, deployed: true },
     { name: 'steadyDevice', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
@@ -1403,6 +1403,9 @@ const settings: Settings<VotequorumConfig> = {
     promises: () => 'Manual',
     speaking: () => 'AtOnce',
     steadyDevice: () => false,
+  },
+  deployed: {
+    speaking: () => 'Synchronised',
   },
   requires: [
     {
@@ -1696,7 +1699,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   ],
   sites,
   rules,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given, deployed) => configure(settings, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

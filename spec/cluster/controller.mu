@@ -86,17 +86,17 @@ machine Controller {
     /// The limit on probes and starts in flight per node, which must be equal on all members. It bounds how many of them an aborted
     /// transition has to wait for.
     window: int = 128
-    /// Whether members compare digests of their plans. Daemons do. Most models compare the replicas themselves.
-    comparesPlans: bool = false
-    /// Whether members carry their records of roles across rings. Daemons do. A model can leave this message out if its histories show
+    /// Whether members compare digests of their plans. Most models compare the replicas themselves.
+    comparesPlans: bool = false deployed true
+    /// Whether members carry their records of roles across rings. A model can leave this message out if its histories show
     /// every role, because the records are then rebuilt from those.
-    carriesRoles: bool = false
-    /// Whether an error in the planner is survived. Daemons do. Most models report it as a runtime error.
-    survivesFailedPlans: bool = false
+    carriesRoles: bool = false deployed true
+    /// Whether an error in the planner is survived. Most models report it as a runtime error.
+    survivesFailedPlans: bool = false deployed true
     /// Whether `Proposal` has an effect. Only the checks of the gate set this.
     takesProposals: bool = false
-    /// Whether `cluster/controller/sightings` applies. Daemons set this.
-    awaitsSaves: bool = false
+    /// Whether `cluster/controller/sightings` applies.
+    awaitsSaves: bool = false deployed true
   }
   /// `Waiting`: the configuration or the status reports of a new ring are incomplete. `Acting`: the controller executes transitions.
   phases Waiting, Acting

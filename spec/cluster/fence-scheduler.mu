@@ -35,8 +35,8 @@ machine FenceScheduler {
   config {
     /// The pause between two rounds.
     pause: duration = 10s
-    /// Whether a call is proposed again if its consent was slow. Daemons set this, because consent waits for the members' disks.
-    renewsConsent: bool = false
+    /// Whether a call is proposed again if its consent was slow. Consent waits for the members' disks.
+    renewsConsent: bool = false deployed true
   }
   state {
     /// The current ring.

@@ -140,13 +140,13 @@ machine Replicator {
   config {
     /// Whether members compare digests as well as revisions. Daemons need this, because a node that loses its disk may reuse a
     /// ring id, so that two different configurations have the same revision.
-    comparesDigests: bool = false
+    comparesDigests: bool = false deployed true
     /// Whether the runtime answers `CheckSpace` and `CheckStored`. Without that, every save succeeds.
-    checksStorage: bool = false
-    /// Whether `cluster/replication/commits` applies. Daemons set this. Without it, every stored change counts as committed.
-    tracksCommits: bool = false
-    /// Whether `cluster/replication/slow-saves` applies. Daemons set this.
-    awaitsSaves: bool = false
+    checksStorage: bool = false deployed true
+    /// Whether `cluster/replication/commits` applies. Without it, every stored change counts as committed.
+    tracksCommits: bool = false deployed true
+    /// Whether `cluster/replication/slow-saves` applies.
+    awaitsSaves: bool = false deployed true
     /// The newest version of the controllers' protocol that this node has.
     protocol: int = protocolVersion
   }

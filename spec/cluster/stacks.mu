@@ -61,8 +61,8 @@ machine ControllerWords {
   config {
     /// The fragment size, in bytes.
     largestPart: int = 262_144
-    /// Whether the messages of `savedBefore` wait for their saves. Daemons set this.
-    awaitsSaves: bool = false
+    /// Whether the messages of `savedBefore` wait for their saves.
+    awaitsSaves: bool = false deployed true
   }
   state {
     /// For each sender, the fragments received so far of its current message.

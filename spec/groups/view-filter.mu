@@ -57,8 +57,8 @@ machine ViewFilter {
     enabled: bool = false
     /// The name of the first group. A stored view stays with its name when this changes.
     firstName: text = ""
-    /// Whether this node takes part in further groups. Daemons set this.
-    opens: bool = false
+    /// Whether this node takes part in further groups.
+    opens: bool = false deployed true
     /// The nodes that take part in the exchange, with or without a process. The default is every node of the ring.
     participants: set<Node>? = None
     /// Whether a process is in the first group from the start of the node. Otherwise it joins explicitly.
@@ -66,8 +66,8 @@ machine ViewFilter {
     /// Whether at most one partition can be quorate. If not, as with two_node, a group blocks while a member of its latest view is
     /// absent, until `NodesDown` or `NameWinner`.
     uniqueQuorum: bool = true
-    /// Whether `Ready` waits for the save of its view (see `totem/saves`). Daemons set this.
-    awaitsSaves: bool = false
+    /// Whether `Ready` waits for the save of its view (see `totem/saves`).
+    awaitsSaves: bool = false deployed true
   }
   require match config.participants {
     None => true

@@ -56,8 +56,8 @@ machine Views {
     group: text? = None
     /// The names of the other configured groups.
     further: set<text> = {}
-    /// Whether applications may open groups. Daemons set this.
-    opens: bool = false
+    /// Whether applications may open groups.
+    opens: bool = false deployed true
     /// The list of participants that the filter has, or the empty set. An opened group needs the same list on all its nodes.
     listed: set<Node> = {}
     /// For each group, the number of bytes that may be in flight or retained for the next view before the process gets `TryAgain`.

@@ -79,9 +79,8 @@ machine Ticket {
     assisted: bool = false
     /// Whether the member runs as a resource of its site's cluster; see `ticket/floating`.
     floating: bool = false
-    /// For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. Daemons set this; safety models do
-    /// not.
-    inquires: bool = false
+    /// For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant.
+    inquires: bool = false deployed config.protocol == Registry
     /// The position of each site in booth.conf. Without it, the lower id wins a tie.
     positions: map<Node, int> = {}
     /// For reports about traces.

@@ -74,8 +74,8 @@ machine Evs {
     safe: bool = false
     /// A ring is renewed when its token's `seq` or `hop` reaches this value. Both have 32 bits on the wire, and this is below 2^31.
     renewAt: int = 2_000_000_000
-    /// The least count of ring sequence numbers that are reserved ahead (see `totem/evs/reservation`). Daemons set this.
-    reserve: int = 0
+    /// The least count of ring sequence numbers that are reserved ahead (see `totem/evs/reservation`). Each ring takes four.
+    reserve: int = 0 deployed 64
   }
 
   require self in config.peers else "this node is not in the nodelist"

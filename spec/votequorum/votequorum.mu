@@ -52,7 +52,7 @@ machine Votequorum {
     device: Device? = None
     promises: Promises = Manual
     /// Selects when the node sends its `NodeInfo` on a new ring. With `Synchronised` it waits for the turn of votequorum, service 5.
-    speaking: Speaking = AtOnce
+    speaking: Speaking = AtOnce deployed Synchronised
     /// For models: assumes that a registered device always polls in time.
     steadyDevice: bool = false
   }

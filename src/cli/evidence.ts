@@ -2,7 +2,8 @@ import { randomInt } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { Baseline, type Observed } from '../evidence/baseline.ts'
-import { type Allowance, type Check, scenariosOf, searchOf, steeredWalksOf, walksOf } from '../evidence/checks.ts'
+import { type Allowance, type Check, scenariosOf, searchOf, walksIn, walksOf } from '../evidence/checks.ts'
+import { laxityOf, misfitIn, whyUnfounded } from '../evidence/claims.ts'
 import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger } from '../evidence/ledger.ts'
 import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
 import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
@@ -29,6 +30,7 @@ interface EvidenceOptions {
   readonly page?: readonly string[]
   readonly write?: boolean
   readonly uncovered?: boolean
+  readonly strict?: boolean
   readonly cache?: string
   readonly json?: boolean
   readonly spec?: string
@@ -60,7 +62,16 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   const checks = checksOf(program, sources, ledger).filter(
     check => names.length === 0 || subjects.some(one => one.isCheckedBy(check)),
   )
-  const { observed, deferred, passed } = measured(checks, baseline, ledger, options.budget)
+  const { observed, deferred, failed } = measured(checks, baseline, withCitedRequired(ledger), options.budget)
+  const before = process.cpuUsage()
+  const claims = subjects.flatMap(one => claimFailuresOf(one.name, ledger, baseline, observed, options.strict === true))
+  const unfounded = claims.filter(one => one !== undefined)
+  for (const one of unfounded) tell(`FAILED ${one}`)
+  const { user, system } = process.cpuUsage(before)
+  const seconds = Math.round(observed.reduce((sum, one) => sum + one.seen.cpuSeconds, (user + system) / 1e6))
+  const failures = failed + unfounded.length
+  tell(`${observed.length + claims.length - failures} passed, ${failures} failed, in ${seconds} CPU seconds`)
+  const passed = failures === 0
   const writes = options.write === true && passed
   const isOther = (name: string): boolean => !checks.some(one => one.name === name)
   if (writes && options.budget !== undefined)
@@ -119,23 +130,19 @@ function misfitOf(
   const running = Object.keys(steered).find(name => models.get(name)?.world.running)
   if (running !== undefined) return `${running} has \`clocks running\`, so its walks cannot be steered`
   const subjects = subjectsNamed(Object.keys(guarantees), program)
-  return typeof subjects === 'string' ? subjects : undefined
+  if (typeof subjects === 'string') return subjects
+  return Object.values(guarantees).flatMap(one => misfitIn(one, program) ?? [])[0]
 }
 
 /** The models that `muster test` would search or simulate, the walks of the ledger, and all scenarios. */
-function checksOf(program: TProgram, sources: readonly Source[], { walks, steered = {} }: Ledger): Check[] {
+function checksOf(program: TProgram, sources: readonly Source[], ledger: Ledger): Check[] {
   const models = [...modelsOf(program).values()].filter(one => !isLibrary(one))
   const plain = modelsWithoutExpect(sources, models)
   const ofModels = models.flatMap(model => {
-    const runs = walks[model.name]
-    const steeredRuns = steered[model.name]
-    const isMeant = model.expect.verdict !== undefined || (plain.includes(model) && (runs ?? steeredRuns) === undefined)
-    if (model.world.running) return isMeant || runs ? [walksOf(model, runs ?? timedRuns)] : []
-    return [
-      ...(isMeant ? [searchOf(model)] : []),
-      ...(runs ? [walksOf(model, runs)] : []),
-      ...(steeredRuns ? [steeredWalksOf(model, steeredRuns)] : []),
-    ]
+    const walks = walksIn(ledger, model)
+    const isMeant = model.expect.verdict !== undefined || (plain.includes(model) && walks.length === 0)
+    if (model.world.running) return isMeant && walks.length === 0 ? [walksOf(model, timedRuns)] : walks
+    return isMeant ? [searchOf(model), ...walks] : walks
   })
   return [...scenariosOf(program), ...ofModels]
 }
@@ -146,7 +153,7 @@ function measured(
   baseline: Baseline,
   ledger: Ledger,
   budget: number | undefined,
-): { readonly observed: readonly Observed[]; readonly deferred: readonly string[]; readonly passed: boolean } {
+): { readonly observed: readonly Observed[]; readonly deferred: readonly string[]; readonly failed: number } {
   const isLeftOut = ({ kind, name, model }: Check): boolean =>
     kind === 'search' &&
     !ledger.required.includes(name) &&
@@ -168,9 +175,30 @@ function measured(
   const failed = all.filter(fails)
   const deferred = budget === undefined ? [] : deferredFor(budget, all, ledger.required).filter(one => !fails(one))
   const observed = all.filter(one => !deferred.includes(one))
-  const seconds = Math.round(observed.reduce((sum, one) => sum + one.seen.cpuSeconds, 0))
-  tell(`${observed.length - failed.length} passed, ${failed.length} failed, in ${seconds} CPU seconds`)
-  return { observed, deferred: deferred.map(one => one.check.name), passed: failed.length === 0 }
+  return { observed, deferred: deferred.map(one => one.check.name), failed: failed.length }
+}
+
+/** A budget never leaves out a search on which a claim rests. */
+function withCitedRequired(ledger: Ledger): Ledger {
+  const cited = Object.values(ledger.guarantees ?? {}).flatMap(({ claims = [] }) => claims.map(one => one.search))
+  return { ...ledger, required: [...ledger.required, ...cited] }
+}
+
+/** One entry for each claim of a subject, which is `undefined` if it is founded, and one for each objection of `--strict`. */
+function claimFailuresOf(
+  name: string,
+  { guarantees = {} }: Ledger,
+  baseline: Baseline,
+  observed: readonly Observed[],
+  strict: boolean,
+): (string | undefined)[] {
+  const guarantee = new Map(Object.entries(guarantees)).get(name)
+  if (!guarantee) return []
+  const ofClaims = (guarantee.claims ?? []).map(claim => {
+    const why = whyUnfounded(claim, baseline, observed)
+    return why && `${JSON.stringify(claim.text)}: ${why}`
+  })
+  return [...ofClaims, ...(strict ? laxityOf(guarantee, baseline, observed) : []).map(why => `${name}: ${why}`)]
 }
 
 /** Tries random mutants until this many have compiled. */
@@ -204,7 +232,8 @@ function drawOf(
 
 function print(rows: readonly Row[], { json, uncovered, page }: EvidenceOptions): void {
   if (json) process.stdout.write(`${JSON.stringify({ version: 1, machines: rows }, null, 2)}\n`)
-  else if (uncovered) process.stdout.write([...new Set(rows.flatMap(row => row.uncovered)), ''].join('\n'))
+  else if (uncovered)
+    process.stdout.write([...new Set(rows.flatMap(row => [...row.uncovered, ...row.uncoveredOperands])), ''].join('\n'))
   else if (!page) process.stdout.write(evidenceText(rows))
 }
 
@@ -212,7 +241,12 @@ function print(rows: readonly Row[], { json, uncovered, page }: EvidenceOptions)
 function isStale(file: string, rows: readonly Row[], writes: boolean): boolean {
   const text = readFileSync(file, 'utf8')
   const wanted = withEvidence(text, rows)
-  if (wanted === text) return false
+  // A page that release 0.6.0 has written stays current, although it says nothing of operands.
+  const earlier = withEvidence(
+    text,
+    rows.map(row => ({ ...row, operands: 0 })),
+  )
+  if (wanted === text || (earlier === text && !writes)) return false
   if (writes) writeFileSync(file, wanted)
   const present = new Set(text.split('\n'))
   const missing = wanted.split('\n').filter(line => !present.has(line))

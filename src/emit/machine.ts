@@ -210,11 +210,16 @@ function emitSettings(machine: TMachine, file: File, names: MachineNames): Doc {
       : ['x => ', block([...body.head(), ['return ', value.doc]])]
   }
   const fields = describe(machine).config.map(field =>
-    record([...namesOf(file, field), ['shape: ', shapeDoc(file, field.shape)], `optional: ${field.optional}`]),
+    record([
+      ...namesOf(file, field),
+      ['shape: ', shapeDoc(file, field.shape)],
+      `optional: ${field.optional}`,
+      ...(field.deployed ? ['deployed: true'] : []),
+    ]),
   )
-  const defaults = machine.config.flatMap(field =>
-    field.initial ? [[`${property(field.name)}: `, thunk(field.initial)] as Doc] : [],
-  )
+  const valuesOf = (kind: 'initial' | 'deployed'): Doc[] =>
+    machine.config.flatMap(({ name, [kind]: expr }) => (expr ? [[`${property(name)}: `, thunk(expr)] as Doc] : []))
+  const deployed = valuesOf('deployed')
   const requires = machine.requires.map(one =>
     record([['holds: ', thunk(one.condition)], `reason: ${quoted(one.reason)}`]),
   )
@@ -224,7 +229,8 @@ function emitSettings(machine: TMachine, file: File, names: MachineNames): Doc {
     ' = ',
     table([
       ['fields: ', rows('[', fields, ']')],
-      ['defaults: ', rows('{', defaults, '}')],
+      ['defaults: ', rows('{', valuesOf('initial'), '}')],
+      ...(deployed.length > 0 ? [['deployed: ', rows('{', deployed, '}')]] : []),
       ['requires: ', rows('[', requires, ']')],
     ]),
   ]
@@ -293,6 +299,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
   const sites = file.own(`sites ${machine.name}`)
   const phaseLocal = machine.state.some(field => field.phases !== undefined)
   const given = `context, state, input, watch${readsRemainingTime(machine) ? ', left' : ''}`
+  const configuring = `self, given${machine.config.some(field => field.deployed) ? ', deployed' : ''}`
   const hash = file.context.isShipped
     ? `${file.useFrom(`gen/${hashTable}`, '$hashes')}[${hashKey(machine)}]`
     : quoted(machine.hash)
@@ -308,7 +315,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
     sites === 'sites' ? sites : `sites: ${sites}`,
     ...(about.choosesAt === undefined ? [] : [`choosesAt: ${quoted(about.choosesAt)}`]),
     rules === 'rules' ? rules : `rules: ${rules}`,
-    `configure: (self, given) => ${file.use('configure')}(${settings}, self, given)`,
+    `configure: (${configuring}) => ${file.use('configure')}(${settings}, ${configuring})`,
     `initial: (context, kept) => ${file.use('firstState')}(${rules}, context, kept)`,
     `step: (${given}) => ${file.use('takeStep')}(${rules}, ${given})`,
     `quick: ${file.use('quickStep')}(${rules}, ${copy}${phaseLocal ? `, ${file.own(`settle ${machine.name}`)}` : ''})`,

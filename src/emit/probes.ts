@@ -26,6 +26,8 @@ export class Probes {
   readonly counterOf = new Map<object, number>()
   readonly regions: Region[] = []
   readonly conditions: Condition[] = []
+  /** The operands of `and` and `or`, other than those that are such an expression themselves. */
+  readonly operands: Condition[] = []
   readonly #file: string
 
   constructor(module: TModule) {
@@ -80,17 +82,19 @@ export class Probes {
   #addExpressions(all: Iterable<TExpr>, owner: Condition['owner']): void {
     for (const expr of all) {
       if (expr.kind === 'if') this.#addTest(expr.condition, owner)
+      if (isConnective(expr))
+        for (const one of [expr.left, expr.right]) if (!isConnective(one)) this.#addTest(one, owner, this.operands)
       if (expr.kind !== 'match') continue
       const arms = expr.arms.map(({ where, value }) => ({ node: value, span: (where ?? value).span }))
       this.#addArms(arms, owner)
     }
   }
 
-  #addTest(test: TExpr, owner: Condition['owner']): void {
+  #addTest(test: TExpr, owner: Condition['owner'], into = this.conditions): void {
     // The duration of a timer recurs in each of its `arm` statements.
     if (this.counterOf.has(test)) return
     const [held, failed] = this.#countersOf(test)
-    this.conditions.push({ owner, ...this.#place(test.span), held: [held], failed: [failed] })
+    into.push({ owner, ...this.#place(test.span), held: [held], failed: [failed] })
   }
 
   #addArms(arms: readonly { readonly node: object; readonly span: Span }[], owner: Condition['owner']): void {
@@ -104,6 +108,10 @@ export class Probes {
         failed: counters.slice(i + 1).flat(),
       })
   }
+}
+
+function isConnective(expr: TExpr): expr is TExpr & { readonly kind: 'binary' } {
+  return expr.kind === 'binary' && (expr.op === 'and' || expr.op === 'or')
 }
 
 const known = new WeakMap<TModule, Probes>()

@@ -12,6 +12,9 @@ export interface Observed {
   readonly seen: Observation
 }
 
+/** Changes with the numbering of the probes, which a cached observation refers to. */
+const probeLayout = 2
+
 export function digestOf(parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16)
 }
@@ -31,31 +34,45 @@ export class Baseline {
   }
 
   observed(check: Check, allowance: Allowance): Observed {
-    if (this.#cache === undefined) return { check, seen: observe(check, this.code, allowance) }
-    const key = digestOf([this.#digestOf(check.module), { ...check, model: undefined }, allowance.states])
-    const file = path.join(this.#cache, `${key}.json`)
-    const kept = keptIn(file)
-    const outOfTime = kept?.limit === 'time' && kept.cpuSeconds > (allowance.cpuSeconds ?? Number.POSITIVE_INFINITY)
-    if (kept && (kept.limit === undefined || outOfTime)) return { check, seen: kept }
-    const seen = observe(check, this.code, allowance)
-    writeFileSync(file, JSON.stringify(seen))
-    return { check, seen }
+    const serves = ({ limit, cpuSeconds, hits }: Observation): boolean =>
+      hits !== undefined &&
+      (limit === undefined || (limit === 'time' && cpuSeconds > (allowance.cpuSeconds ?? Number.POSITIVE_INFINITY)))
+    const name = [{ ...check, model: undefined }, allowance.states]
+    return { check, seen: this.remembered([check.module], name, () => observe(check, this.code, allowance), serves) }
+  }
+
+  /** Computes a result that depends only on its `name` and on these modules, unless the cache has one that `serves`. */
+  remembered<T extends object>(
+    modules: readonly string[],
+    name: readonly unknown[],
+    compute: () => T,
+    serves: (kept: T) => boolean = () => true,
+  ): T {
+    if (this.#cache === undefined) return compute()
+    const file = path.join(this.#cache, `${digestOf([...modules.map(one => this.#digestOf(one)), ...name])}.json`)
+    const kept = keptIn(file) as T | undefined
+    if (kept && serves(kept)) return kept
+    const made = compute()
+    writeFileSync(file, JSON.stringify(made))
+    return made
   }
 
   #digestOf(module: string): string {
     if (!this.#digests.has(module)) {
       const home = this.sources.filter(one => one.module === module)
-      this.#digests.set(module, digestOf([packageVersion(), ...closure(this.sources, home).map(one => one.text)]))
+      this.#digests.set(
+        module,
+        digestOf([packageVersion(), probeLayout, ...closure(this.sources, home).map(one => one.text)]),
+      )
     }
     return this.#digests.get(module) as string
   }
 }
 
 /** A file that an interrupted run has left incomplete counts as missing. */
-function keptIn(file: string): Observation | undefined {
+function keptIn(file: string): unknown {
   try {
-    const kept: Observation = JSON.parse(readFileSync(file, 'utf8'))
-    return kept.hits ? kept : undefined
+    return JSON.parse(readFileSync(file, 'utf8'))
   } catch {
     return undefined
   }

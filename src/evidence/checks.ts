@@ -7,7 +7,7 @@
 import { whyNotChecked, whyNotRun } from '../explore/model/checker-only.ts'
 import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
-import { type Limits, noLimits, type Verdict } from '../explore/results/report.ts'
+import { type Limits, noLimits, returned, type Verdict } from '../explore/results/report.ts'
 import { defaultSearchOptions, explore } from '../explore/search/search.ts'
 import { defaultDepth, simulating } from '../explore/search/simulate.ts'
 import { compileLate } from '../explore-runner/compile-late.ts'
@@ -20,10 +20,15 @@ import { simulationRuns } from '../simulate/model/runs.ts'
 import { runScenario } from '../simulate/scenario.ts'
 import { machinesOf, modelsOf } from '../spec-loader/load.ts'
 import type { Hits, Instrumented } from './instrumented.ts'
+import type { Ledger } from './ledger.ts'
 import { machinesIn } from './subjects.ts'
 
-export type Check = { readonly name: string; readonly module: string; readonly model: TModel } & (
-  | { readonly kind: 'search' }
+export type Check = {
+  readonly name: string
+  readonly module: string
+  readonly model: TModel
+} /** The search goes on until it has found the `wanted` violations, by default those that the model expects. */ & (
+  | { readonly kind: 'search'; readonly wanted?: readonly string[] }
   | { readonly kind: 'walks'; readonly runs: number; readonly steer?: true }
   | { readonly kind: 'scenario'; readonly index: number }
 )
@@ -76,7 +81,13 @@ export function walksOf(model: TModel, runs: number): Check {
   return { kind: 'walks', name: `${runs} walks of ${model.name}`, module: model.module, model, runs }
 }
 
-export function steeredWalksOf(model: TModel, runs: number): Check {
+/** The plain and the steered walks that the ledger gives a model. */
+export function walksIn({ walks, steered = {} }: Ledger, model: TModel): Check[] {
+  const [runs, steeredRuns] = [walks[model.name], steered[model.name]]
+  return [...(runs ? [walksOf(model, runs)] : []), ...(steeredRuns ? [steeredWalksOf(model, steeredRuns)] : [])]
+}
+
+function steeredWalksOf(model: TModel, runs: number): Check {
   return {
     kind: 'walks',
     name: `${runs} steered walks of ${model.name}`,
@@ -138,13 +149,13 @@ function resultOf(check: Check, code: Instrumented, limits: Limits): Result {
   const closed = close(model, program, machineOf)
   const unmet = [...closed.refused, ...(model.world.running ? [...whyNotRun(closed), ...whyNotChecked(closed)] : [])]
   if (unmet.length > 0) return { ...passed, verdict: 'refused', unmet }
-  return check.kind === 'search' ? searched(model, closed, limits) : walked(model, closed, check, limits)
+  return check.kind === 'search' ? searched(model, closed, limits, check.wanted) : walked(model, closed, check, limits)
 }
 
-function searched(model: TModel, closed: ClosedModel, limits: Limits): Result {
+function searched(model: TModel, closed: ClosedModel, limits: Limits, sought?: readonly string[]): Result {
   const { expect } = model
   compileLate(defaultSearchOptions.expand)
-  const wanted = expect.violated.map(one => one.property)
+  const wanted = sought ?? expect.violated.map(one => one.property)
   const report = explore(closed, limits, () => {}, wanted, { ...defaultSearchOptions, expected: expect.distinct ?? 0 })
   return {
     verdict: report.verdict,
@@ -183,11 +194,4 @@ function walked(model: TModel, closed: ClosedModel, check: Check & { kind: 'walk
   const repeat = `${property} is violated: muster simulate walks ${model.name} --seed 1 --runs ${runs}${steer ? ' --steer' : ''}`
   const unmet = expected.includes(property) ? [] : [repeat]
   return { ...passed, verdict: 'violated', violated: [property], counts: [steps], unmet }
-}
-
-function returned<T>(steps: Generator<unknown, T>): T {
-  for (;;) {
-    const { done, value } = steps.next()
-    if (done) return value
-  }
 }

@@ -70,11 +70,11 @@ export class Instrumented {
     return machine
   }
 
-  /** Compiles a program that differs from this one only within the bodies of one file, and reuses the code of the others. */
-  withChanged(program: TProgram, file: string): Instrumented {
+  /** Compiles a program that differs from this one only within the bodies of these files, and reuses the code of the others. */
+  withChanged(program: TProgram, ...files: readonly string[]): Instrumented {
     const texts = new Map(this.#texts)
     for (const module of program.modules.values())
-      if ([module, ...module.machines.flatMap(one => one.included)].some(one => one.file === file))
+      if ([module, ...module.machines.flatMap(one => one.included)].some(one => files.includes(one.file)))
         texts.delete(module.name)
     return new Instrumented(program, texts)
   }

@@ -22,9 +22,13 @@ export interface Draw {
   readonly mutants: readonly DrawnMutant[]
 }
 
-/** A subject's guarantee in words, and by model, the faults under which its search checks it. */
+/** One clause of a guarantee. `property` holds in the model `search`, and is violated there by the named `mutant`. */
+export type Claim = Readonly<Record<'text' | 'property' | 'search' | 'mutant', string>>
+
+/** A subject's guarantee, as a text or clause by clause, and by model, the faults under which its search checks it. */
 export interface Guarantee {
-  readonly text: string
+  readonly text?: string
+  readonly claims?: readonly Claim[]
   readonly searches: Readonly<Record<string, string>>
 }
 
@@ -62,10 +66,11 @@ const isDraw = isMatching({
     equivalent: P.optional(P.string),
   }),
 })
-const isGuarantee = isMatching({
-  text: P.string,
-  searches: P.when(all => isRecord(all) && Object.values(all).every(one => typeof one === 'string')),
-})
+const searches = P.when(all => isRecord(all) && Object.values(all).every(one => typeof one === 'string'))
+const claim = { text: P.string, property: P.string, search: P.string, mutant: P.string }
+const isGuarantee = (value: unknown): boolean =>
+  isMatching({ searches, text: P.string, claims: P.optional(undefined) }, value) ||
+  isMatching({ searches, text: P.optional(undefined), claims: [claim, ...P.array(claim)] }, value)
 type Rule = readonly [wanted: string, fits: (value: unknown) => boolean]
 const counts: Rule = [
   'a positive whole number for each model, as in { "Big": 100 }',
@@ -78,7 +83,7 @@ const fields = new Map<string, Rule>([
   [
     'guarantees',
     [
-      'like { "Lock": { "text": "It has one holder.", "searches": { "LockKilled": "one kill" } } }',
+      'like { "Lock": { "text": "It has one holder.", "searches": { "LockKilled": "one kill" } } }, or have "claims" in place of "text", each with "text", "property", "search" and "mutant"',
       value => isRecord(value) && Object.values(value).every(isGuarantee),
     ],
   ],

@@ -1,3 +1,4 @@
+import { match } from 'ts-pattern'
 import { count } from '../report/check-text.ts'
 import type { Extent, Row } from './rows.ts'
 
@@ -11,13 +12,14 @@ const columns = {
     `${liveness.length || 'none'}${assumed > 0 ? `, and ${assumed} with assumptions` : ''}`,
   'Largest search': ({ largest: [first] }) => (first ? sizeText(first) : 'none'),
   'Searched without': row => row.omitted.join(', ') || '–',
-  'Conditions both ways': ({ conditions, uncovered }) =>
-    conditions === 0
-      ? '–'
-      : `${Math.floor((100 * (conditions - uncovered.length)) / conditions)} % of ${count(conditions)}`,
+  'Conditions both ways': ({ conditions, uncovered }) => shareText(conditions, uncovered) || '–',
   'Mutants caught': caughtText,
   'Known violations': row => count(row.violations.length),
 } satisfies Record<string, (row: Row) => string>
+
+function shareText(all: number, uncovered: readonly string[]): string {
+  return all === 0 ? '' : `${Math.floor((100 * (all - uncovered.length)) / all)} % of ${count(all)}`
+}
 
 function caughtText({ mutation }: Row): string {
   if (!mutation) return 'not measured'
@@ -36,14 +38,30 @@ function guaranteesText(rows: readonly Row[]): string {
     const searches = row.guarantee.searches.map(
       one => `${counted(one.nodes, 'node')}, ${one.faults} (${quoted([one.model])})`,
     )
-    const cells = [row.name, row.guarantee.text, searches.join('; ') || 'no search', caughtText(row)]
-    return [`| ${cells.map(one => one.replaceAll('|', '\\|').replace(/\s+/g, ' ')).join(' | ')} |\n`]
+    return [lineOf([row.name, row.guarantee.text, searches.join('; ') || 'no search', caughtText(row)])]
   })
   return [
     '| Machine | Guarantee | Checked exhaustively up to | Mutants caught |\n',
     '|---|---|---|---|\n',
     ...lines,
   ].join('')
+}
+
+/** Like `guaranteesText`, but with the races of each search, and without a draw, which later changes outdate. */
+function claimsText(rows: readonly Row[]): string {
+  const lines = rows.flatMap(({ name, guarantee }) => {
+    if (!guarantee) return []
+    const searches = guarantee.searches.map(
+      one =>
+        `${quoted([one.model])}: ${counted(one.nodes, 'node')}, ${one.faults}${one.races ? `; ${one.races}` : ''}.`,
+    )
+    return [lineOf([name, guarantee.text, searches.join(' ') || 'no search'])]
+  })
+  return ['| Machine | Guarantee | Checked exhaustively up to |\n', '|---|---|---|\n', ...lines].join('')
+}
+
+function lineOf(cells: readonly string[]): string {
+  return `| ${cells.map(one => one.replaceAll('|', '\\|').replace(/\s+/g, ' ')).join(' | ')} |\n`
 }
 
 function tableText(rows: readonly Row[], wanted: readonly (keyof typeof columns)[]): string {
@@ -76,6 +94,8 @@ function detailsText(row: Row, omitted: readonly string[]): string {
     ['Machines', quoted(row.machines.filter(one => one !== row.name))],
     ['In no search that holds', quoted(row.unsearched)],
     ['Without a violation', passing.join(', ')],
+    ['With the deployed settings', row.asDeployed === undefined ? '' : counted(row.asDeployed, 'search', 'searches')],
+    ['Operands of `and` and `or` both ways', shareText(row.operands, row.uncoveredOperands)],
     ['Left out for their cost', checks.deferred > 0 ? counted(checks.deferred, 'model') : ''],
     ['Safety', quoted(row.safety)],
     ['Safety in walks only', quoted(row.safetyInWalks)],
@@ -92,7 +112,11 @@ function detailsText(row: Row, omitted: readonly string[]): string {
   const lines = items
     .filter(([label, text]) => text !== '' && !omitted.includes(label))
     .map(([label, text]) => folded(`- ${label}: ${text}.`))
-  return `### ${row.name}\n\n${lines.join('\n')}\n`
+  const claims = (row.guarantee?.claims ?? []).map(one =>
+    lineOf([one.text, ...[one.property, one.search, one.mutant].map(name => quoted([name]))]),
+  )
+  const head = '\n| Claim | Property | Search | Mutant that it catches |\n|---|---|---|---|\n'
+  return `### ${row.name}\n\n${lines.join('\n')}\n${claims.length > 0 ? head + claims.join('') : ''}`
 }
 
 function folded(line: string): string {
@@ -106,22 +130,22 @@ export function evidenceText(rows: readonly Row[], omitted: readonly string[] = 
   ].join('\n')
 }
 
-const marked = /^(\uFEFF?<!-- evidence( short| guarantees| bounds)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
+const marked =
+  /^(\uFEFF?<!-- evidence( short| guarantees| claims| bounds)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
 
 export function hasMarks(page: string): boolean {
   return page.search(marked) >= 0
 }
 
-/** Fills a page's sections from `<!-- evidence -->` to `<!-- end -->`. The first mark may name the form `short`, `guarantees` or `bounds`. */
+/** Fills a page's sections from `<!-- evidence -->` to `<!-- end -->`. The first mark may name the form `short`, `guarantees`, `claims` or `bounds`. */
 export function withEvidence(page: string, rows: readonly Row[]): string {
   const short = ['Machine', 'Safety properties', 'Liveness', 'Conditions both ways', 'Mutants caught'] as const
   return page.replace(marked, (_, open: string, form: string | undefined, newline: string, end: string) => {
-    const text =
-      form === ' short'
-        ? tableText(rows, short)
-        : form === ' guarantees'
-          ? guaranteesText(rows)
-          : evidenceText(rows, form ? inventories : [])
+    const text = match(form)
+      .with(' short', () => tableText(rows, short))
+      .with(' guarantees', () => guaranteesText(rows))
+      .with(' claims', () => claimsText(rows))
+      .otherwise(() => evidenceText(rows, form ? inventories : []))
     return open + `\n${text}\n`.replaceAll('\n', newline) + end
   })
 }

@@ -8,12 +8,16 @@ import type { TMachine, TModule } from '../lang/typed.ts'
 import type { Outcome } from '../report/mutation.ts'
 import { closure, type Source } from '../spec-loader/load.ts'
 import type { Baseline, Observed } from './baseline.ts'
-import { type Observation, observe, prepare } from './checks.ts'
+import { type Allowance, type Observation, observe, prepare } from './checks.ts'
 import { type Instrumented, isHit, OutOfFuel } from './instrumented.ts'
 import { machinesIn, type Subject } from './subjects.ts'
 
 /** A mutant may take this many times the states and the work of the original, and a little more for small checks. */
 const growth = { factor: 4, states: 50_000, work: 10_000_000 }
+
+export function allowanceBeside({ counts, work }: Observation): Required<Pick<Allowance, 'states' | 'fuel'>> {
+  return { states: growth.factor * (counts[0] ?? 0) + growth.states, fuel: growth.factor * work + growth.work }
+}
 
 /** All mutants of a subject's machines, and then of its functions. */
 export function mutantsOfSubject({ machines, functions }: Subject, sources: readonly Source[]): Mutant[] {
@@ -91,12 +95,10 @@ function reaches({ file, span }: Mutant, { program }: Instrumented): (one: Obser
 
 function fateIn({ check, seen: before }: Observed, code: Instrumented, cpuSeconds: number): Omit<Outcome, 'mutant'> {
   if (cpuSeconds <= 0) return { fate: 'undecided' }
-  const states = growth.factor * (before.counts[0] ?? 0) + growth.states
   try {
     const after = observe(check, code, {
-      states,
+      ...allowanceBeside(before),
       ...(Number.isFinite(cpuSeconds) && { cpuSeconds }),
-      fuel: growth.factor * before.work + growth.work,
     })
     const expected = check.kind === 'search' ? check.model.expect.violated.map(one => one.property) : []
     const by = killedBy(before, after, expected)

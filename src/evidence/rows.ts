@@ -1,12 +1,14 @@
+import { departuresOf } from '../core/deployed.ts'
 import type { Condition } from '../emit/probes.ts'
+import { close } from '../explore/model/close.ts'
 import type { TMachine, TModel, TProperty } from '../lang/typed.ts'
 import type { Source } from '../spec-loader/load.ts'
 import type { Baseline, Observed } from './baseline.ts'
 import { isHit } from './instrumented.ts'
-import type { Draw, Guarantee } from './ledger.ts'
+import type { Claim, Draw, Guarantee } from './ledger.ts'
 import { codeDigest, type Score, scoreOf, textAt } from './score.ts'
 import { conditionsOf, machinesIn, type Subject } from './subjects.ts'
-import { boundsOf, faultKinds, faultsOf, nodesOf, signalsOf } from './worlds.ts'
+import { boundsOf, faultKinds, faultsOf, nodesOf, racesOf, signalsOf } from './worlds.ts'
 
 export interface Extent {
   readonly model: string
@@ -39,11 +41,22 @@ export interface Row {
   readonly violations: readonly { readonly check: string; readonly properties: readonly string[] }[]
   readonly conditions: number
   readonly uncovered: readonly string[]
+  /** The same for the operands of `and` and `or`. */
+  readonly operands: number
+  readonly uncoveredOperands: readonly string[]
+  /** If its machines have `deployed` settings: the searches that hold with all of those. */
+  readonly asDeployed?: number
   readonly mutation?: Score
   /** The guarantee of the ledger, with those of its searches that have run and hold. */
   readonly guarantee?: {
     readonly text: string
-    readonly searches: readonly { readonly model: string; readonly nodes: number; readonly faults: string }[]
+    readonly searches: readonly {
+      readonly model: string
+      readonly nodes: number
+      readonly faults: string
+      readonly races?: string
+    }[]
+    readonly claims?: readonly Claim[]
   }
 }
 
@@ -94,6 +107,10 @@ export function rowOf(
   const liveness = names(unconditional.flatMap(livenessOf))
   const omitted = faultKinds.filter(one => !faultsIn(searches).includes(one))
   const conditions = conditionsOf([...subject.machines, ...subject.functions], code.program)
+  const operands = conditionsOf([...subject.machines, ...subject.functions], code.program, 'operands')
+  const isDeployed = ({ check }: Observed): boolean =>
+    departuresOf(close(check.model, code.program, code.machineOf).nodes).length === 0
+  const hasDeployed = subject.machines.some(one => one.config.some(field => field.deployed))
   return {
     name: subject.name,
     machines: namesOf(subject.machines),
@@ -123,22 +140,28 @@ export function rowOf(
     ].filter(one => one.properties.length > 0),
     conditions: conditions.length,
     uncovered: conditions.flatMap(one => gapOf(one, all, sources)),
+    operands: operands.length,
+    uncoveredOperands: operands.flatMap(one => gapOf(one, all, sources)),
+    ...(hasDeployed && { asDeployed: searches.filter(isDeployed).length }),
     ...(guarantee && { guarantee: established(guarantee, searches, subject) }),
     ...(draw && { mutation: scoreOf(draw, codeDigest(subject, sources), all) }),
   }
 }
 
 function established(
-  { text, searches: claimed }: Guarantee,
+  { text, claims, searches: claimed }: Guarantee,
   holding: readonly Observed[],
   subject: Subject,
 ): NonNullable<Row['guarantee']> {
   const searches = Object.entries(claimed).flatMap(([model, faults]) =>
     holding
       .filter(one => one.check.name === model)
-      .map(one => ({ model, nodes: nodesOf(one.check.model, subject), faults })),
+      .map(({ check }) => {
+        const races = racesOf(check.model)
+        return { model, nodes: nodesOf(check.model, subject), faults, ...(races !== undefined && { races }) }
+      }),
   )
-  return { text, searches }
+  return { text: text ?? [...new Set(claims?.map(one => one.text))].join(' '), searches, ...(claims && { claims }) }
 }
 
 function largestOf(searches: readonly Observed[], subject: Subject): Extent[] {

@@ -78,10 +78,14 @@ export function subjectsNamed(names: readonly string[], program: TProgram): Subj
   return found
 }
 
-export function conditionsOf(owners: readonly (TMachine | TFn)[], program: TProgram): Condition[] {
+export function conditionsOf(
+  owners: readonly (TMachine | TFn)[],
+  program: TProgram,
+  kind: 'conditions' | 'operands' = 'conditions',
+): Condition[] {
   const wanted = new Set(owners)
   const modules = [...new Set(owners.map(one => one.module))].sort()
   return modules.flatMap(name =>
-    probesOf(program.modules.get(name) as TModule).conditions.filter(one => wanted.has(one.owner)),
+    probesOf(program.modules.get(name) as TModule)[kind].filter(one => wanted.has(one.owner)),
   )
 }

@@ -17,13 +17,13 @@ function linesIn(seconds: number, isTTY: boolean, more = {}): string[] {
   return lines
 }
 
-test('a log gets lines at increasing intervals, which name the growing variables', () => {
+test('a log gets lines at increasing intervals, which name the variables with a new maximum', () => {
   const lines = linesIn(200, false)
   expect(lines.map(line => Number.parseInt(line, 10))).toEqual([5, 10, 20, 40, 80, 140, 200])
   expect(lines[0]).toBe(
-    '5 s: M: depth 9, 5,000 distinct, growing: Beacon.round (reached 1,200), 1,000 distinct/s, frontier 7, 70 MB\n',
+    '5 s: M: depth 9, 5,000 distinct, new maximum: Beacon.round (reached 1,200), 1,000 distinct/s, frontier 7, 70 MB\n',
   )
-  expect(lines[1]).not.toContain('growing')
+  expect(lines[1]).not.toContain('new maximum')
 })
 
 test('a later phase is named, with its own progress', () => {

@@ -8,7 +8,7 @@ const log = { first: 5000, longest: 60_000 }
 /** Measuring growth is slow for large states, so the search runs this many times as long before the next measurement. */
 const searchShare = 50
 
-/** Returns a function that prints a search's phase, progress and growing variables, and the memory of the process, after a few seconds. */
+/** Returns a function that prints a search's phase, progress and the variables with a new maximum, and the memory of the process, after a few seconds. */
 export function progressLine(
   model: string,
   /** The number of states that come from a checkpoint. */
@@ -38,7 +38,7 @@ export function progressLine(
       ? [phase.name, `${done}${count(now.distinct)} states`]
       : [
           `depth ${now.depth}, ${count(now.distinct)} distinct`,
-          ...grown.slice(0, stderr.isTTY ? 1 : 2).map(one => `growing: ${growthText(one)}`),
+          ...grown.slice(0, stderr.isTTY ? 1 : 2).map(one => `new maximum: ${growthText(one)}`),
           `${count(Math.round(((now.distinct - resumed) / spent) * 1000))} distinct/s`,
           `frontier ${count(now.frontier)}`,
         ]

@@ -203,7 +203,8 @@ function fieldsDoc(trivia: Trivia, fields: readonly FieldDecl[], end: number): D
   const print = (field: FieldDecl): Doc => {
     const name = identDoc(trivia, field.name)
     const type = typeDoc(trivia, field.type)
-    return [name, ': ', type, field.initial ? [' =', hanging(trivia, field.initial)] : '']
+    const initial: Doc = field.initial ? [' =', hanging(trivia, field.initial)] : ''
+    return [name, ': ', type, initial, field.deployed ? [' deployed', hanging(trivia, field.deployed)] : '']
   }
   return closed(fields.length, stack(trivia, fields, { print, end }))
 }

@@ -44,6 +44,8 @@ export function modelPartDoc(trivia: Trivia, part: Exclude<ModelPart, PropertyDe
       return worldDoc(trivia, part)
     case 'monitors':
       return ['monitors ', listOf(part.names.map(name => identDoc(trivia, name)))]
+    case 'deployed':
+      return 'deployed settings'
     case 'assume':
       return ['assume within ', listOf(part.bounds.map(name => identDoc(trivia, name)))]
     case 'fair':

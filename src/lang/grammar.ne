@@ -91,8 +91,8 @@ inPhases -> "in" Names {% d => d[1] %}
 binds -> "(" bind ("," bind):* ")" {% d => list(d[1], d[2]) %}
 bind -> word (":" word):? {% d => node(d, { field: d[0], name: d[1] ? d[1][1] : d[0] }) %}
 fields -> (field (",":? field):*):? {% d => (d[0] ? list(d[0][0], d[0][1]) : none) %}
-field -> %name ("as" %text):? ":" type ("=" expr):?
-        {% d => documented(d, { name: declared([ident(d[0]), d[1]]), type: d[3], initial: maybe(d[4], 1) }) %}
+field -> %name ("as" %text):? ":" type ("=" expr ("deployed" expr):?):?
+        {% d => documented(d, { name: declared([ident(d[0]), d[1]]), type: d[3], initial: maybe(d[4], 1), deployed: d[4]?.[2]?.[1] }) %}
 property -> ("always" | "sometimes" | "eventually") severity:? word ":" expr
         {% d => documented(d, { kind: 'property', temporal: d[0][0].text, severity: d[1]?.[0].text, name: d[2], condition: d[4] }) %}
       | "eventually" severity:? word each ":" expr
@@ -200,6 +200,7 @@ modelPart -> "nodes" (word ":"):? %number ("of" Word):? configs:?
       | "nodes" word:? configs {% d => documented(d, { kind: 'nodes', group: d[1], configs: d[2] }) %}
       | "world" "{" world:* "}" {% d => documented(d, { kind: 'world', clauses: d[2] }) %}
       | "monitors" Names {% d => documented(d, { kind: 'monitors', names: d[1] }) %}
+      | "deployed" "settings" {% d => documented(d, { kind: 'deployed' }) %}
       | "within" word ":" expr {% d => documented(d, { kind: 'within', name: d[1], bound: d[3] }) %}
       | "assume" "within" anyNames {% d => documented(d, { kind: 'assume', bounds: d[2] }) %}
       | "begins" word ":" expr {% d => documented(d, { kind: 'begins', name: d[1], when: d[3] }) %}

@@ -25,7 +25,16 @@ export const operators = [
     'drop-arm',
     'drop-cancel',
   ] as const),
-  ...(['drop-become', 'off-by-one', 'boundary', 'and-or', 'swap-branches', 'forget', 'drop-call'] as const),
+  ...([
+    'drop-become',
+    'off-by-one',
+    'boundary',
+    'and-or',
+    'swap-branches',
+    'forget',
+    'drop-call',
+    'drop-operand',
+  ] as const),
 ] as const
 export type Operator = (typeof operators)[number]
 
@@ -56,8 +65,10 @@ export function mutantsIn(members: readonly MachinePart[], file: string, text: s
   const textOf = (span: Span) => text.slice(span.start, span.end)
   visit(members, node => {
     if (isStmt(node)) statement(node, textOf, edit)
-    else if (node.kind === 'binary') operatorOf(node as unknown as Expr & { kind: 'binary' }, text, edit)
-    else if (node.kind === 'ifx') {
+    else if (node.kind === 'binary') {
+      operatorOf(node as unknown as Binary, text, edit)
+      dropOperands(node as unknown as Binary, edit)
+    } else if (node.kind === 'ifx') {
       const { span } = (node as unknown as Expr & { kind: 'ifx' }).condition
       edit('negate', span, `not (${textOf(span)})`)
     } else if (node.kind === 'number') {
@@ -125,7 +136,16 @@ function swap(then: Block, otherwise: Block, textOf: (span: Span) => string, edi
 const boundaries: Readonly<Record<string, string>> = { '<': '<=', '<=': '<', '>': '>=', '>=': '>' }
 const connectives: Readonly<Record<string, string>> = { and: 'or', or: 'and' }
 
-function operatorOf({ op, left, right, span }: Expr & { kind: 'binary' }, text: string, edit: Edit): void {
+type Binary = Expr & { kind: 'binary' }
+
+/** Replaces each operand of a chain of `and`, or of `or`, by the value that has no effect there. */
+function dropOperands({ op, left, right }: Binary, edit: Edit): void {
+  if (connectives[op] === undefined) return
+  for (const one of [left, right])
+    if (one.kind !== 'binary' || one.op !== op) edit('drop-operand', one.span, String(op === 'and'))
+}
+
+function operatorOf({ op, left, right, span }: Binary, text: string, edit: Edit): void {
   const other = boundaries[op] ?? connectives[op]
   if (other === undefined) return
   const between = text.slice(left.span.end, right.span.start)

@@ -176,6 +176,7 @@ export interface FieldDecl extends Documented {
   readonly name: Ident
   readonly type: TypeExpr
   readonly initial?: Expr
+  readonly deployed?: Expr
 }
 
 /** `on Join(proc: theirs, leaving) from peer in Commit { … }`; `on start`, `on tokenLost`, `on attempt(site)`, `on crash at node`. */

@@ -28,6 +28,8 @@ export type ModelPart =
     })
   | (Documented & { readonly kind: 'world'; readonly clauses: readonly WorldClause[] })
   | (Documented & { readonly kind: 'monitors'; readonly names: readonly Ident[] })
+  /** `deployed settings`: a setting that the model does not give has its `deployed` value. */
+  | (Documented & { readonly kind: 'deployed' })
   | (Documented & { readonly kind: 'fair'; readonly strength: 'weak' | 'strong'; readonly words: readonly Ident[] })
   | (Documented & { readonly kind: 'expect'; readonly outcomes: readonly Outcome[] })
   /** `within NAME: expr`: a state constraint. A state outside it is counted and checked, but not expanded. */

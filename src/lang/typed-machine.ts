@@ -300,6 +300,8 @@ export interface TField {
   readonly span: Span
   /** A setting without a default is required. */
   readonly initial?: TExpr
+  /** The value that a setting has on real nodes, where that differs from its default. */
+  readonly deployed?: TExpr
 }
 
 export interface TStateField extends TField {

@@ -1,9 +1,12 @@
+import { departuresOf } from '../core/deployed.ts'
+import type { ClosedModel } from '../explore/model/closed.ts'
 import type { Finding, Report } from '../explore/results/report.ts'
 
 /** The machine-readable result of `muster check`, version 1. */
 export function checkJson(
   results: readonly {
     readonly report: Report
+    readonly closed?: Pick<ClosedModel, 'nodes'>
     readonly cpuSeconds: number
     readonly unmet: readonly string[]
     readonly notes?: readonly string[]
@@ -11,7 +14,7 @@ export function checkJson(
 ): object {
   return {
     version: 1,
-    models: results.map(({ report, cpuSeconds, unmet, notes }) => ({
+    models: results.map(({ report, closed, cpuSeconds, unmet, notes }) => ({
       model: report.model,
       verdict: report.verdict,
       distinct: report.distinct,
@@ -26,6 +29,7 @@ export function checkJson(
       ...(report.phase !== undefined && { phase: report.phase }),
       ...(report.neverTrue && { neverTrue: report.neverTrue }),
       ...(report.growing && { growing: report.growing }),
+      ...(closed && departuresOf(closed.nodes).length > 0 && { notDeployed: departuresOf(closed.nodes) }),
       ...(report.assumed && { assumed: report.assumed }),
       ...(report.undecided && {
         undecided: report.undecided.map(({ bound, run }) => ({ bound, run: findingJson(run) })),

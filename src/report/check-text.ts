@@ -1,4 +1,6 @@
+import { departuresOf } from '../core/deployed.ts'
 import { listed } from '../core/lists.ts'
+import type { Node } from '../core/stack.ts'
 import type { Growth } from '../explore/results/growth.ts'
 import type { Finding, Report, Undecided } from '../explore/results/report.ts'
 import { firstStep } from '../explore/results/rootless.ts'
@@ -46,6 +48,12 @@ export function checkText(report: Report, cpuSeconds: number, ink: Colours = pla
       )
   }
   return `${lines.join('\n')}\n`
+}
+
+/** The line that says in which settings a model differs from real nodes, if it does. */
+export function departuresText(nodes: readonly Node[]): string {
+  const all = departuresOf(nodes)
+  return all.length === 0 ? '' : `${wrapped(`  not as deployed: ${all.join(', ')}`, 4).join('\n')}\n`
 }
 
 export function growthText({ what, measure, reached }: Growth): string {

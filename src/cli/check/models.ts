@@ -1,28 +1,16 @@
-import { readFileSync } from 'node:fs'
-import path from 'node:path'
 import { close } from '../../explore/model/close.ts'
-import { replay } from '../../explore/results/path.ts'
-import { Space } from '../../explore/world/space.ts'
 import { clearProgress, ink, type ModelResult } from '../../explore-runner/explore-models.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
 import { announce } from '../../explore-runner/plan.ts'
 import { drawings, parseReportRequest, summaries, writeReports } from '../../explore-runner/reports.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { checkJson } from '../../report/check-json.ts'
-import { checkText } from '../../report/check-text.ts'
+import { checkText, departuresText } from '../../report/check-text.ts'
 import { scenariosJson, scenariosText } from '../../report/scenarios.ts'
 import type { ScenarioResult } from '../../simulate/scenario.ts'
-import {
-  declaresModel,
-  linkMachines,
-  loadFiles,
-  loadModels,
-  loadSpecs,
-  type Source,
-  type Specs,
-  specFolder,
-} from '../../spec-loader/load.ts'
+import { linkMachines } from '../../spec-loader/load.ts'
 import { printProblems } from '../../spec-loader/problems.ts'
+import { specsFor } from '../shared/load-specs.ts'
 import { refuse } from '../shared/refuse.ts'
 import { codeOfWorst, exitCodes, misuse } from '../shared/verdict-code.ts'
 import { type Explorer, prepareSearch } from './explorer.ts'
@@ -54,13 +42,8 @@ export async function checkModels(
   options: CheckOptions,
   leader: Leader | undefined,
 ): Promise<number> {
-  let more: Source[]
-  try {
-    more = files.map(file => ({ module: path.parse(file).name, file, text: readFileSync(file, 'utf8') }))
-  } catch (error) {
-    return refuse((error as Error).message)
-  }
-  const specs = await specsFor(more, names, options.spec)
+  const specs = await specsFor(files, names, options.spec)
+  if (typeof specs === 'string') return refuse(specs)
   printProblems(specs)
   if (!specs.program) return misuse
   if (options.nightly && targets.length > 0) return refuse('--nightly takes no targets')
@@ -74,7 +57,13 @@ export async function checkModels(
       ? new (await import('../../evidence/instrumented.ts')).Instrumented(specs.program)
       : undefined
   const machineOf = probed?.machineOf ?? (await linkMachines(specs.program))
-  if (options.path !== undefined) return replayPath(specs, models, options.path, machineOf)
+  if (options.path !== undefined) {
+    const [model, second] = models
+    if (!model || second) return refuse('--path requires exactly one model; name it after its file')
+    const { replayPath } = await import('./replay-path.ts')
+    return replayPath(close(model, specs.program, machineOf), options.path, options.mustHold === true)
+  }
+  if (options.mustHold) return refuse('--must-hold requires --path')
   const wanted = (options.report ?? []).map(parseReportRequest)
   const unknownFormat = wanted.indexOf(undefined)
   if (unknownFormat >= 0)
@@ -109,12 +98,6 @@ export async function checkModels(
       : 0
   if (!quiet) printSummary(results, played, [...reports.map(file => `wrote ${file}`), ...selection.notes], mode)
   return played.some(one => !one.ok) ? exitCodes.violated : exitCodeOf(results, missed, mode)
-}
-
-function specsFor(files: readonly Source[], names: readonly string[], folder: string | undefined): Promise<Specs> {
-  if (files.length === 0) return loadModels(names, folder)
-  if (names.every(name => files.some(file => declaresModel(file, name)))) return loadFiles(files, folder)
-  return specsWith(folder ?? specFolder(), files)
 }
 
 /** Returns the reason why these models cannot be searched with these options, if there is one. */
@@ -188,13 +171,6 @@ function withDefaultExpectation(model: TModel, result: ModelResult): ModelResult
   return { ...result, unmet: [...result.unmet, unmet] }
 }
 
-/** Loads the specs of a folder together with further `.mu` files. A file that the folder has already is not loaded twice. */
-async function specsWith(folder: string, more: readonly Source[]): Promise<Specs> {
-  const shipped = await loadSpecs(folder)
-  const added = more.filter(one => !shipped.sources.some(known => known.text === one.text))
-  return added.length === 0 ? shipped : loadSpecs(folder, added)
-}
-
 function print(result: ModelResult, expecting: boolean): void {
   const met = result.unmet.length === 0
   if (expecting && met) {
@@ -202,36 +178,13 @@ function print(result: ModelResult, expecting: boolean): void {
     process.stdout.write(`ok  ${model}: ${verdict}, ${distinct} distinct, ${result.cpuSeconds.toFixed(2)} s CPU\n`)
     return
   }
-  process.stdout.write(checkText(result.report, result.cpuSeconds, ink()))
+  process.stdout.write(checkText(result.report, result.cpuSeconds, ink()) + departuresText(result.closed.nodes))
   for (const one of result.notes) process.stdout.write(`  ${one}\n`)
   if (result.report.reduced)
     process.stdout.write(
       `  partial order: ${result.report.reduced} states were expanded with a subset of their actions\n`,
     )
   for (const one of result.unmet) process.stdout.write(`  not as expected: ${one}\n`)
-}
-
-function replayPath(
-  specs: Specs,
-  models: readonly TModel[],
-  given: string,
-  machineOf: Parameters<typeof close>[2],
-): number {
-  const [model, second] = models
-  const path = given.split('/').map(Number)
-  if (!model || second) return refuse('--path requires exactly one model; name it after its file')
-  if (path.some(one => !Number.isSafeInteger(one) || one < 0))
-    return refuse('--path takes action indices such as 0/3/1')
-  const space = new Space(close(model, specs.program as NonNullable<Specs['program']>, machineOf), () => {})
-  const { steps, stuck } = replay(space, path)
-  const first = space.hasRoot ? 0 : 1
-  for (const [i, step] of steps.entries()) {
-    process.stdout.write(`${String(i + first).padStart(4)}. ${step.text}\n`)
-    for (const change of step.changes) process.stdout.write(`        ${change}\n`)
-  }
-  if (stuck)
-    return refuse(`step ${stuck.at + first}: there are ${stuck.choices} actions here, 0 to ${stuck.choices - 1}`)
-  return 0
 }
 
 function conflicting({ search, checkpoint, resume, workers }: CheckOptions): string | undefined {

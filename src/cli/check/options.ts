@@ -17,6 +17,7 @@ export interface CheckOptions extends Omit<CheckLimits, 'resumed' | 'admit'> {
   readonly candidates?: boolean
   readonly spec?: string
   readonly path?: string
+  readonly mustHold?: boolean
   readonly expect?: boolean
   /** Selects the models that are too large for the default run. */
   readonly nightly?: boolean

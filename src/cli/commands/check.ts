@@ -41,6 +41,7 @@ export const check: Verb = new Verb(
   .optionsGroup('For models:')
   .option(...spec)
   .option('--path <indices>', 'replay a path such as 0/3/1 instead of searching')
+  .option('--must-hold', 'with --path: exit 1 if that run violates a property')
   .addOption(
     new Option(
       '--search <how>',

@@ -18,7 +18,8 @@ export const evidence: Verb = new Verb(
   'muster evidence Manager',
   'muster evidence --mutants 20 --page README.md --write',
 )
-  .option('--uncovered', 'instead list the conditions that were not taken both ways')
+  .option('--uncovered', 'instead list the conditions and operands that were not taken both ways')
+  .option('--strict', 'exit 1 unless each guarantee consists of claims, whose searches have the deployed settings')
   .option('--mutants <n>', 'try this many random mutants of each machine', wholeNumber)
   .option('--seed <n>', 'random seed of the mutants (default: a new one)', wholeNumber)
   .option('--max-seconds <s>', 'CPU seconds of searches and walks for each mutant', wholeNumber)

@@ -4,7 +4,7 @@ import { json, setExitCode, spec, Verb, wholeNumber, workers } from './verb.ts'
 
 const walks = new Verb(
   'walks <models...>',
-  'run random walks through models, and shrink any counterexample',
+  'run random walks through models or those of a .mu file, and shrink any counterexample',
   'muster simulate walks LowestMoves',
 )
   .option('--seed <n>', 'random seed, to reproduce the walks', wholeNumber)

@@ -161,7 +161,7 @@ async function configureStack(
     ...(satelliteList && { Parent: parentConfig(satelliteList) }),
     ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
     ...(cluster && {
-      Controller: { initial: cluster, comparesPlans: true, carriesRoles: true, survivesFailedPlans: true },
+      Controller: { initial: cluster },
       Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
     }),
   })

@@ -1,19 +1,23 @@
 import { randomInt } from 'node:crypto'
+import { shellWord } from '../../core/shell.ts'
+import { isLive } from '../../explore/live/liveness.ts'
 import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
-import type { ClosedModel } from '../../explore/model/closed.ts'
+import type { ClosedModel, ClosedProperty } from '../../explore/model/closed.ts'
 import { type Limits, noLimits } from '../../explore/results/report.ts'
 import { defaultDepth, simulating, type Walks } from '../../explore/search/simulate.ts'
 import { defaultMemoryLimit, drive, interruptible, stopCondition } from '../../explore-runner/drive.ts'
 import { clearProgress, ink } from '../../explore-runner/explore-models.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
 import { onRanks } from '../../explore-runner/mpi/on-ranks.ts'
+import { departuresText } from '../../report/check-text.ts'
 import { simulationJson, simulationText } from '../../report/simulation.ts'
 import { simulationRunsText } from '../../report/simulation-runs-text.ts'
 import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
-import { linkMachines, loadModels, modelsOf } from '../../spec-loader/load.ts'
-import { unknownModelMessage } from '../../spec-loader/no-model.ts'
+import { linkMachines } from '../../spec-loader/load.ts'
 import { printProblems } from '../../spec-loader/problems.ts'
+import { selectModels } from '../check/selection.ts'
+import { specsFor } from '../shared/load-specs.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import { spreadTimedRuns, spreadWalks, type TimedSimulation, timedRunsTask, walksTask } from './blocks.ts'
@@ -44,29 +48,31 @@ export function run(names: readonly string[], options: SimulateOptions): Promise
   )
 }
 
-async function simulate(names: readonly string[], options: SimulateOptions, leader?: Leader): Promise<number> {
-  const specs = await loadModels(names, options.spec)
+async function simulate(targets: readonly string[], options: SimulateOptions, leader?: Leader): Promise<number> {
+  if (targets.length === 0) return refuse('no model given')
+  const files = targets.filter(one => /\.mu$/i.test(one))
+  const names = targets.filter(one => !files.includes(one))
+  const specs = await specsFor(files, names, options.spec)
+  if (typeof specs === 'string') return refuse(specs)
   printProblems(specs)
   if (!specs.program) return misuse
-  const all = modelsOf(specs.program)
-  const unknown = names.find(name => !all.has(name))
-  if (names.length === 0) return refuse('no model given')
-  if (unknown !== undefined) return refuse(unknownModelMessage(unknown, all))
+  const selection = selectModels(specs, { files, names, nightly: false })
+  if (typeof selection === 'string') return refuse(selection)
+  if (selection.models.length === 0) return refuse('there is no model in these files')
   const machineOf = await linkMachines(specs.program)
   const seed = options.seed ?? randomInt(1_000_000)
   const steer = options.steer === true
   const results: TimedSimulation[] = []
   const timedRuns = options.runs ?? defaultTimedRuns
   const timedResults: SimulationRuns[] = []
-  for (const name of names) {
-    const model = all.get(name)
-    const closed = model && close(model, specs.program, machineOf)
-    if (!model || !closed) continue
+  for (const model of selection.models) {
+    const { name } = model
+    const closed = close(model, specs.program, machineOf)
     const refused = refusalsOf(closed, steer)
     if (refused.length > 0) return refuse(`${name}: ${refused.join('; ')}`)
-    for (const one of closed.properties.filter(property => property.abstract))
+    for (const one of uncheckedIn(closed))
       process.stderr.write(
-        `muster: ${name}: a simulation does not check \`refines ${one.name}\`; \`muster check\` does\n`,
+        `muster: ${name}: a simulation does not check \`${one.temporal} ${one.name}\`; \`muster check\` does\n`,
       )
     const interrupt = interruptible()
     const limits = {
@@ -83,7 +89,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
       interrupt.release()
       clearProgress()
       timedResults.push(drills)
-      if (!options.json) process.stdout.write(simulationRunsText(drills, ink()))
+      if (!options.json) process.stdout.write(simulationRunsText(drills, ink()) + departuresText(closed.nodes))
       continue
     }
     const walks = { seed, runs: options.runs ?? defaultWalks, depth: options.depth ?? defaultDepth(steer), steer }
@@ -92,7 +98,14 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
     clearProgress()
     results.push(result)
     if (!options.json)
-      process.stdout.write(simulationText(result.simulation, result.cpuSeconds, repeatCommand(name, walks), ink()))
+      process.stdout.write(
+        simulationText(
+          result.simulation,
+          result.cpuSeconds,
+          repeatCommand([...files.map(shellWord), name].join(' '), walks),
+          ink(),
+        ) + departuresText(closed.nodes),
+      )
   }
   if (options.json)
     process.stdout.write(`${JSON.stringify({ ...simulationJson(results), drills: timedResults }, null, 2)}\n`)
@@ -100,6 +113,11 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   return results.some(one => one.simulation.limit !== undefined) || timedResults.some(one => one.runs < timedRuns)
     ? 2
     : 0
+}
+
+/** A timed run has an end at which goals are due, and a walk has none. */
+function uncheckedIn({ properties, world }: ClosedModel): ClosedProperty[] {
+  return properties.filter(one => one.abstract || (isLive(one) && !world.running && one.text !== 'true'))
 }
 
 function refusalsOf(model: ClosedModel, steer: boolean): readonly string[] {

@@ -1,6 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { report } from '../../../conformance/checker/traces/report.ts'
+import { type Check, observe, walksIn } from '../../evidence/checks.ts'
+import { Instrumented } from '../../evidence/instrumented.ts'
+import { readLedger } from '../../evidence/ledger.ts'
 import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import { clearProgress, exploreModel, ink } from '../../explore-runner/explore-models.ts'
@@ -37,9 +40,13 @@ export async function* outcomesOf(
 ): AsyncGenerator<Outcome> {
   const own = [...program.modules.values()].filter(one => !isLibrary(one))
   const bases = basesIn(sources)
+  const file = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
+  const ledger = readLedger(file)
   for (const model of own.flatMap(one => one.models)) {
     const skipped = (why: string): Outcome => ({ status: 'skipped', title: `model ${model.name}: ${why}` })
-    if (model.expect.verdict === undefined && bases.has(model.name)) yield skipped('a base model without `expect`')
+    const walks = model.expect.verdict === undefined && typeof ledger !== 'string' ? walksIn(ledger, model) : []
+    if (walks.length > 0) yield* walks.map(check => testByWalks(check, program))
+    else if (model.expect.verdict === undefined && bases.has(model.name)) yield skipped('a base model without `expect`')
     else if ((model.expect.distinct ?? 0) > maxDefaultStates)
       yield skipped('large; `muster check --nightly` explores it')
     else yield model.world.running ? testBySimulation(model, program) : testBySearch(model, program)
@@ -68,6 +75,11 @@ async function testBySearch(model: TModel, program: TProgram): Promise<Outcome> 
   const ok = result.unmet.length === 0 && verdict === (model.expect.verdict ?? 'holds')
   const title = `model ${model.name}: ${verdict}${ok && verdict !== 'holds' ? ' as expected' : ''}, ${count(distinct)} states`
   return outcome(ok, title, ...result.unmet, ...result.notes, checkText(result.report, result.cpuSeconds, ink()))
+}
+
+function testByWalks(check: Check, program: TProgram): Outcome {
+  const { unmet } = observe(check, new Instrumented(program))
+  return outcome(unmet.length === 0, `${check.name}: ${unmet.length === 0 ? 'no violation' : 'violated'}`, ...unmet)
 }
 
 async function testBySimulation(model: TModel, program: TProgram): Promise<Outcome> {

@@ -103,7 +103,7 @@ async function runWithProgress(model: string, search: SpreadSearch, ranks: Ranks
   const print = ({ depth, distinct, growing }: Pick<Progress, 'depth' | 'distinct' | 'growing'>) => {
     if (ranks.rank > 0 || ranks.size === 1) return
     const [grows] = growing?.() ?? []
-    const states = `depth ${depth}, ${count(distinct)} distinct${grows ? `, growing: ${growthText(grows)}` : ''}`
+    const states = `depth ${depth}, ${count(distinct)} distinct${grows ? `, new maximum: ${growthText(grows)}` : ''}`
     process.stderr.write(`${model} on ${ranks.size} ranks: ${states}, ${usageText(search.usage)}\n`)
   }
   let next = Date.now() + firstLineMs

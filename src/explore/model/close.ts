@@ -6,6 +6,7 @@ import { type StateRead, stateReadBy } from '../../lang/forms.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import { partsOf, partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
 import { losesWithinQueues } from '../../lang/reads-state.ts'
+import { isTotal } from '../../lang/total.ts'
 import type { TExpr, TFn, TModel, TOperator, TProgram, TProperty, TScheduled, TWorld } from '../../lang/typed.ts'
 import { renumbered } from '../tables/packing.ts'
 import { antecedentsOf } from './antecedents.ts'
@@ -29,7 +30,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
         const given: Record<string, unknown> = {}
         for (const { name, value } of group.configs.get(machine.name) ?? [])
           given[name] = evaluate(value, configuring(program, ids), model.file)
-        const made = machine.configure(self, given)
+        const made = machine.configure(self, given, model.isDeployed)
         if ('refused' in made) refused.push(...made.refused.map(why => `node ${self}, ${machine.name}: ${why}`))
         return { self, config: 'config' in made ? made.config : {} }
       })
@@ -92,7 +93,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
   }
   return {
     name: model.name,
-    fingerprint: () => fingerprintOf(model, program),
+    fingerprint: machines => fingerprintOf(model, program, machines),
     program,
     nodes,
     monitors,
@@ -111,6 +112,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
     properties: [
       ...model.properties.map(one => ({
         ...property(one),
+        ...(one.temporal === 'sometimes' && { isTotal: isTotal(one.condition) }),
         witness: witnessOf(one, view => environment(program, ids, view)),
         ...(one.mapped && {
           mapping: {

@@ -4,11 +4,12 @@ import type { List, Value } from '../../core/value.ts'
 import type { Temporal } from '../../lang/tree.ts'
 import type { TFair, TFairName, TProgram, TWorld } from '../../lang/typed.ts'
 import type { Antecedent } from './antecedents.ts'
+import type { MachinesBy } from './fingerprint.ts'
 
 /** A closed system, ready to be explored: the linked and configured machines, their environment (`world`) and the properties. */
 export interface ClosedModel {
   readonly name: string
-  readonly fingerprint: () => string
+  readonly fingerprint: (machines?: MachinesBy) => string
   /** The program that contains the model. */
   readonly program: TProgram
   /** In the order of their ids. */
@@ -70,6 +71,8 @@ export interface ClosedProperty {
   /** The parts of a state that the property reads. Its value is cached on these. */
   readonly reads: Reads
   readonly evaluate: (view: View) => boolean
+  /** Set on a `sometimes` property that cannot raise a runtime error. */
+  readonly isTotal?: boolean
   /** The condition split into one instance for each choice of its quantified nodes. */
   readonly instances?: Instances
   /** For an invariant that begins with `forall` or `no`: the values for which it is false in a state, such as `n = 3`. */

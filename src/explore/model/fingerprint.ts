@@ -1,11 +1,14 @@
 import { key } from '../../core/value.ts'
-import type { TExpr, TModel, TProgram } from '../../lang/typed.ts'
+import type { TExpr, TMachine, TModel, TProgram } from '../../lang/typed.ts'
 
 /** Locations, comments and the expected result do not affect a search. Any other field does, including one that is added later. */
 const irrelevant: ReadonlySet<string> = new Set(['span', 'file', 'module', 'doc', 'expect'])
 
+/** A machine's `hash` covers its text, but not which declaration each imported name means. Its `tree` does. */
+export type MachinesBy = 'hash' | 'tree'
+
 /** A digest of a model's whole tree, with the machines, functions, constants and types that it uses. */
-export function fingerprintOf(model: TModel, program: TProgram): string {
+export function fingerprintOf(model: TModel, program: TProgram, machines: MachinesBy = 'hash'): string {
   const seen = new Map<object, number>()
   let [low, high] = [0x811c9dc5, 0x9e3779b9]
   const add = (text: string): void => {
@@ -22,7 +25,7 @@ export function fingerprintOf(model: TModel, program: TProgram): string {
       // Only declarations can be recursive, and they have names.
       if ('name' in value) seen.set(value, seen.size)
       add('(')
-      for (const part of partsOf(value, program)) visit(part)
+      for (const part of partsOf(value, program, machines)) visit(part)
       add(')')
     }
   }
@@ -30,9 +33,12 @@ export function fingerprintOf(model: TModel, program: TProgram): string {
   return [high, low].map(one => (one >>> 0).toString(16).padStart(8, '0')).join('')
 }
 
-function partsOf(value: object, { modules }: TProgram): Iterable<unknown> {
+function partsOf(value: object, { modules }: TProgram, machines: MachinesBy): Iterable<unknown> {
   if (Symbol.iterator in value) return value as Iterable<unknown>
-  if ('hash' in value && 'handlers' in value) return [value.hash]
+  if ('hash' in value && 'handlers' in value) {
+    const { hash, config, requires, state, timers, fns, routines, handlers } = value as TMachine
+    return machines === 'hash' ? [hash] : [config, requires, state, timers, fns, routines, handlers]
+  }
   const expr = value as TExpr
   if (expr.kind === 'literal') return [key(expr.value)]
   if (expr.kind === 'const') return [modules.get(expr.module)?.consts.find(one => one.name === expr.name)]

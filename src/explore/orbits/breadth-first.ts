@@ -1,4 +1,5 @@
 import type { ClosedProperty, View } from '../model/closed.ts'
+import { type StateCheck, stateChecksOf, usualValueOf, violationOf } from '../model/state-checks.ts'
 import { type Conclusion, type Finding, LimitReached, type Limits, type Progress } from '../results/report.ts'
 import { changesOf, textOf } from '../results/step-text.ts'
 import { withoutViolation } from '../results/vacuity.ts'
@@ -31,20 +32,13 @@ export function traceOf(finding: Finding): ConcreteTrace | undefined {
  */
 export type SearchMode = 'shortest' | 'patterns'
 
-/**
- * `always` is an invariant and `sometimes` a reachability goal. An `antecedent` is a condition within an invariant,
- * which is vacuous unless some state satisfies the condition. States outside a `bound` are not expanded.
- */
-type Role = 'always' | 'sometimes' | 'antecedent' | 'bound'
-
 /** The units of work that were spent, summed over all restarts. */
 export interface Effort {
   spent: number
 }
 
-interface Check {
+interface Check extends StateCheck {
   readonly cache: PropertyCache
-  readonly role: Role
 }
 
 interface Violation {
@@ -101,17 +95,10 @@ export class OrbitSearch {
     this.store = new StateStore(space.parts, symmetry, abstraction, choices, cost => this.#charge(cost))
     this.#abstraction = abstraction
     this.#concrete = new ConcreteStates(space.parts, this.store.templates, abstraction)
-    const { properties, antecedents, bounds } = space.model
-    const checkAs = (role: Role) => (property: (typeof properties)[number]) => ({
-      cache: new PropertyCache(property, this.store.templates),
-      role,
-    })
-    this.#checks = [
-      ...properties.filter(one => one.temporal === 'always').map(checkAs('always')),
-      ...properties.filter(one => one.temporal === 'sometimes').map(checkAs('sometimes')),
-      ...antecedents.map(checkAs('antecedent')),
-      ...bounds.map(checkAs('bound')),
-    ]
+    this.#checks = stateChecksOf(space.model).map(one => ({
+      ...one,
+      cache: new PropertyCache(one.property, this.store.templates),
+    }))
     this.#unseen = new Set(this.#checks.filter(({ role }) => role === 'sometimes' || role === 'antecedent'))
   }
 
@@ -191,12 +178,11 @@ export class OrbitSearch {
     for (const check of this.#checks) {
       const { cache, role } = check
       const value = cache.evaluate(state, lazyView)
-      const { name, text } = cache.property
-      if (value === (role === 'always' || role === 'bound')) continue
-      if (typeof value === 'string') this.#record({ property: name, text: value, index })
-      else if (role === 'always') this.#record({ property: name, text, index })
+      if (value === usualValueOf(role)) continue
+      const violation = violationOf(check, value)
+      if (violation) this.#record({ ...violation, index })
       if (role === 'always' && this.#mode === 'patterns') {
-        if (this.#wanted.includes(name)) this.#pruned.add(index)
+        if (this.#wanted.includes(check.property.name)) this.#pruned.add(index)
         continue
       }
       if (role === 'bound') {

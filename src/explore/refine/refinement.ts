@@ -42,6 +42,16 @@ export function* refined<Progress>(
   return concluded(safe, findings, undecided)
 }
 
+/** Checks a model's `refines` properties on one run. */
+export function* refinementsAlong(space: Space, path: readonly number[]): Generator<void, Finding[]> {
+  const findings: Finding[] = []
+  for (const property of space.model.properties) {
+    const found = property.abstract && (yield* new Refinement(space, property, property.abstract).run([0, ...path]))
+    if (found) findings.push(found)
+  }
+  return findings
+}
+
 function concluded(safe: Conclusion, findings: readonly Finding[], limit: string | undefined): Conclusion {
   if (findings.length > 0) return { verdict: 'violated', findings, vacuous: [], ...(limit !== undefined && { limit }) }
   return limit === undefined ? safe : { verdict: 'incomplete', findings, vacuous: [], limit }
@@ -78,7 +88,8 @@ class Refinement {
     return this.#concrete.bytes + this.#sets.bytes + this.#values.bytes + this.#seen.bytes + this.#pairs.length * 8
   }
 
-  *run(): Generator<void, Finding | undefined> {
+  /** With `only`, the search takes just these actions, of which the first leads to state 0. */
+  *run(only?: readonly number[]): Generator<void, Finding | undefined> {
     const { breach } = this.#abstract
     if (breach !== undefined) return this.#finding([], { text: `${this.#model.name} cannot begin: ${breach}` })
     for (let pair = -1; 4 * pair < this.#pairs.length; pair++) {
@@ -87,7 +98,7 @@ class Refinement {
       const targets = pair < 0 ? this.#concrete.initial : (this.#concrete.successors(this.#part(pair, 0)) ?? [])
       for (let action = 0; action < targets.length; action++) {
         const target = targets[action] as number
-        if (target === nowhere) continue
+        if (target === nowhere || (only && action !== only[pair + 1])) continue
         const value = this.#concrete.value(target)
         let next = this.#sets.known(set, value)
         if (next < 0) next = yield* this.#sets.follow(set, value)
@@ -96,7 +107,7 @@ class Refinement {
         const violation = next === set ? undefined : this.#violation(set, next)
         if (violation) return this.#finding(this.#pathTo(pair, action), violation)
         const undecided = next !== set && this.#sets.at(next).states.length === 0
-        if (undecided || this.#seen.get(target, next) >= 0) continue
+        if (undecided || (!only && this.#seen.get(target, next) >= 0)) continue
         this.#seen.set(target, next, 0)
         this.#pairs.push(target, next, pair, action)
       }

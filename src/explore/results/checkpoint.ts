@@ -14,6 +14,8 @@ export interface Checkpoint {
   readonly hash: string
   /** Identifies all that the model uses. It is absent up to release 0.5.0. */
   readonly fingerprint?: string
+  /** The same with the declarations that the names within its machines mean. It is absent up to release 0.6.0. */
+  readonly resolved?: string
   readonly parts: Saved
   readonly coverage: Saved
   readonly engine: Omit<EngineState, 'log'>
@@ -81,7 +83,8 @@ export function checkpointOf(
     version: 1,
     model: model.name,
     hash: hashOf(model),
-    fingerprint: model.fingerprint(),
+    fingerprint: model.fingerprint('hash'),
+    resolved: model.fingerprint('tree'),
     parts: saveParts(space),
     coverage: save(coverage.counts),
     engine,
@@ -89,8 +92,10 @@ export function checkpointOf(
   }
 }
 
-export function belongsTo({ hash, fingerprint }: Checkpoint, model: ClosedModel): boolean {
-  return hash === hashOf(model) && (fingerprint === undefined || fingerprint === model.fingerprint())
+export function belongsTo({ hash, fingerprint, resolved }: Checkpoint, model: ClosedModel): boolean {
+  if (hash !== hashOf(model)) return false
+  if (resolved !== undefined) return resolved === model.fingerprint('tree')
+  return fingerprint === undefined || fingerprint === model.fingerprint('hash')
 }
 
 /** What the report of a resumed search says about its checkpoint. */

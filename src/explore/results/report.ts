@@ -129,3 +129,11 @@ export interface Progress {
   readonly frontier: number
   readonly bytes: number
 }
+
+/** Runs a search to its end, without looking at its progress. */
+export function returned<T>(steps: Generator<unknown, T>): T {
+  for (;;) {
+    const { done, value } = steps.next()
+    if (done) return value
+  }
+}

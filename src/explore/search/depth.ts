@@ -63,7 +63,7 @@ class DepthSearch {
   constructor(space: Space, limits: Limits) {
     this.#space = space
     this.#limits = limits
-    this.#checker = new SafetyChecker(space, space.model.antecedents)
+    this.#checker = new SafetyChecker(space, true)
     this.store = new Store(space.parts.width)
   }
 

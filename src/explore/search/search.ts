@@ -12,6 +12,7 @@
 import { explicit } from '../live/explicit.ts'
 import { isLive, liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
+import { violationOf } from '../model/state-checks.ts'
 import type { EngineState } from '../packed/engine.ts'
 import { HeapFull, OutOfMemory } from '../packed/heap.ts'
 import type { SearchListener } from '../packed/rounds.ts'
@@ -333,15 +334,13 @@ export class Search {
 
   /**
    * Handles a state that violates an invariant or a bound, or satisfies a `sometimes` property or an antecedent. Only bounds are
-   * evaluated again afterwards. If `value` is a string, it is the runtime error that evaluating the property raised.
+   * evaluated again afterwards.
    */
   #mismatched(q: number, index: number): void {
-    const { evaluator, role } = this.checked[q] as Role
-    const { name, text } = evaluator.property
-    const value = this.engine.value(q, index)
-    if (typeof value === 'string') this.#note({ property: name, text: value, index })
-    else if (role === 'always') this.#note({ property: name, text, index })
-    if (role !== 'bound') {
+    const check = this.checked[q] as Role
+    const violation = violationOf(check, this.engine.value(q, index))
+    if (violation) this.#note({ ...violation, index })
+    if (check.role !== 'bound') {
       this.engine.close(q)
       this.#unseen.delete(q)
     } else if (this.engine.end(index)) this.bounded++

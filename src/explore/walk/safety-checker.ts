@@ -1,29 +1,23 @@
 import type { ClosedProperty } from '../model/closed.ts'
+import { type StateCheck, stateChecksOf, type Violation, violationOf } from '../model/state-checks.ts'
 import { PropertyEvaluator } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import type { EnabledAction } from './enabled-actions.ts'
 
-/** The property that a step or state violates, and a description. */
-export interface Violation {
-  readonly property: string
-  readonly text: string
-}
+export type { Violation }
+
+type Step = Pick<EnabledAction, 'outcome' | 'failed'>
 
 /** Checks single steps and states against the safety properties of a model, and records witnesses of `sometimes`. */
 export class SafetyChecker {
-  readonly #always: readonly PropertyEvaluator[]
-  readonly #bounds: readonly PropertyEvaluator[]
-  readonly #sometimes: readonly PropertyEvaluator[]
+  readonly #checks: readonly (StateCheck & { readonly evaluator: PropertyEvaluator })[]
   readonly #witnessed = new Set<string>()
 
-  /** `antecedents` are tracked like `sometimes` properties. */
-  constructor(space: Space, antecedents: readonly ClosedProperty[] = []) {
-    const { properties, bounds } = space.model
-    const evaluators = (temporal: string) =>
-      properties.filter(one => one.temporal === temporal).map(one => new PropertyEvaluator(one, space.parts))
-    this.#always = evaluators('always')
-    this.#sometimes = [...evaluators('sometimes'), ...antecedents.map(one => new PropertyEvaluator(one, space.parts))]
-    this.#bounds = bounds.map(one => new PropertyEvaluator(one, space.parts))
+  /** With `tracksAntecedents`, those are tracked like `sometimes` properties. */
+  constructor({ model, parts }: Space, tracksAntecedents = false) {
+    this.#checks = stateChecksOf(model)
+      .filter(one => tracksAntecedents || one.role !== 'antecedent')
+      .map(one => ({ ...one, evaluator: new PropertyEvaluator(one.property, parts) }))
   }
 
   /** Puts the space in its initial state, and checks that state and the steps that lead to it. */
@@ -34,31 +28,36 @@ export class SafetyChecker {
   }
 
   /** Checks a step, but not its successor. */
-  step({ outcome, failed }: Pick<EnabledAction, 'outcome' | 'failed'>): Violation | undefined {
-    if (outcome?.unhandled) return { property: 'unhandled', text: 'no machine of the stack handles this input' }
-    if (outcome?.breach !== undefined) return { property: 'breach', text: outcome.breach }
-    const [first] = failed
-    return first === undefined ? undefined : { property: first, text: `the monitor's assertion ${first}` }
+  step(taken: Step): Violation | undefined {
+    return this.violationsBy(taken)[0]
+  }
+
+  violationsBy({ outcome, failed }: Step): Violation[] {
+    if (outcome?.unhandled) return [{ property: 'unhandled', text: 'no machine of the stack handles this input' }]
+    if (outcome?.breach !== undefined) return [{ property: 'breach', text: outcome.breach }]
+    return failed.map(property => ({ property, text: `the monitor's assertion ${property}` }))
   }
 
   state(state: Int32Array): Violation | undefined {
-    for (const evaluator of this.#sometimes) {
-      const { name } = evaluator.property
-      const value = !this.#witnessed.has(name) && evaluator.value(state)
-      if (typeof value === 'string') return { property: name, text: value }
-      if (value) this.#witnessed.add(name)
+    return this.violationsIn(state)[0]
+  }
+
+  violationsIn(state: Int32Array): Violation[] {
+    const found: Violation[] = []
+    for (const check of this.#checks) {
+      const { name } = check.property
+      if (isGoal(check) && this.#witnessed.has(name)) continue
+      const value = check.evaluator.value(state)
+      if (isGoal(check) && value === true) this.#witnessed.add(name)
+      const violation = violationOf(check, value)
+      if (violation) found.push(violation)
     }
-    for (const evaluator of this.#always) {
-      const value = evaluator.value(state)
-      const { name, text } = evaluator.property
-      if (value !== true) return { property: name, text: value === false ? text : value }
-    }
-    return undefined
+    return found
   }
 
   /** Whether a state is within the model's bounds. */
   within(state: Int32Array): boolean {
-    return this.#bounds.every(one => one.value(state) === true)
+    return this.#checks.every(one => one.role !== 'bound' || one.evaluator.value(state) === true)
   }
 
   /** The `sometimes` properties that have not held in any state. */
@@ -66,10 +65,14 @@ export class SafetyChecker {
     return this.neverHeld.map(one => one.name)
   }
   get neverHeld(): ClosedProperty[] {
-    return this.#sometimes.map(one => one.property).filter(({ name }) => !this.#witnessed.has(name))
+    return this.#checks.filter(one => isGoal(one) && !this.#witnessed.has(one.property.name)).map(one => one.property)
   }
   /** Adds the witnesses that another checker has found. */
   adopt(other: SafetyChecker): void {
     for (const name of other.#witnessed) this.#witnessed.add(name)
   }
+}
+
+function isGoal({ role }: StateCheck): boolean {
+  return role === 'sometimes' || role === 'antecedent'
 }

@@ -172,9 +172,19 @@ function declareFields(scope: Scope, machine: MachineScope, parts: readonly Mach
 
 function fieldOf(scope: Scope, field: FieldDecl, state: boolean): TField {
   const shape = ((state ? scope.machine?.fields : scope.machine?.config)?.get(field.name.text) ?? unknown) as Shape
-  const initial = field.initial && exprOf(scopeAt(scope, field.span), field.initial, shape, `\`${field.name.text}\``)
+  const [initial, deployed] = [field.initial, field.deployed].map(
+    one => one && exprOf(scopeAt(scope, field.span), one, shape, `\`${field.name.text}\``),
+  )
+  if (state && deployed) report(scope, 'MU048', deployed.span, 'only a setting in `config` can have a `deployed` value')
   return declaredAs(
-    { name: field.name.text, shape, doc: field.doc, span: field.span, ...(initial && { initial }) },
+    {
+      name: field.name.text,
+      shape,
+      doc: field.doc,
+      span: field.span,
+      ...(initial && { initial }),
+      ...(deployed && { deployed }),
+    },
     field.name,
   )
 }
@@ -360,7 +370,7 @@ function refuseState(scope: Scope, fields: readonly TField[]): void {
       if ((kind === 'field' || kind === 'phase' || kind === 'armed') && 'span' in part) return true
       return Object.entries(part).some(([name, value]) => name !== 'type' && name !== 'shape' && reads(value))
     }
-    if (reads(field.initial))
+    if (reads([field.initial, field.deployed]))
       report(scope, 'MU048', field.span, `the initial value of \`${field.name}\` reads state, and there is none yet`)
   }
 }

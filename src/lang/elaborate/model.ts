@@ -159,6 +159,7 @@ export function elaborateModel(
     span: decl.span,
     doc: decl.doc,
     groups,
+    ...(last('deployed').length > 0 && { isDeployed: true }),
     monitors,
     world,
     properties,

@@ -1,6 +1,6 @@
-import type { RecordShape } from '../../core/shape.ts'
+import type { RecordShape, Shape } from '../../core/shape.ts'
 import { defaultOf } from '../defaults.ts'
-import type { Fault, Ident, LinkOption, ModelPart, WorldClause } from '../tree.ts'
+import type { Fault, Ident, LinkOption, ModelPart, Source, WorldClause } from '../tree.ts'
 import type { TExpr, TInitially, TOperator, TWorld, Type } from '../typed.ts'
 import { refuseInconsistentWorld } from './consistency.ts'
 import {
@@ -231,6 +231,13 @@ function emptySignalOf(scope: Scope, signal: Ident): RecordShape | undefined {
   return undefined
 }
 
+/** The field's type decides what the items of a literal mean: `{ { 1 }, { 1, 3 } }` may be sets of nodes. */
+function choicesOf(scope: Scope, source: Source, of: Shape): TExpr {
+  const isCompound = ['set', 'list', 'map', 'option'].includes(of.kind)
+  if (!isCompound || (source.kind !== 'set' && source.kind !== 'list')) return sourceExpr(scope, source)
+  return exprOf(scope, source, { kind: source.kind, of })
+}
+
 type Injecting = Extract<WorldClause, { kind: 'operator' | 'initially' }>
 
 function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | undefined {
@@ -268,7 +275,7 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
         `\`${field.name} in …\``,
       )
     const source: TExpr = choice
-      ? sourceExpr(scope, choice.source)
+      ? choicesOf(scope, choice.source, field.shape)
       : {
           kind: 'list',
           items: byDefault ? [byDefault] : [],

@@ -46,7 +46,11 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
     name: machine.name,
     module: machine.module,
     hash: machine.hash,
-    config: machine.config.map(field => ({ ...declared(field), optional: field.initial !== undefined })),
+    config: machine.config.map(field => ({
+      ...declared(field),
+      optional: field.initial !== undefined,
+      ...(field.deployed && { deployed: true }),
+    })),
     phases: machine.phases,
     state: machine.state.map(field => ({
       ...declared(field),
@@ -97,17 +101,18 @@ function configureOf(machine: TMachine, scope: Scope): AnyMachine['configure'] {
     const run = compile(expr, scope)
     return (x: Given<Values>) => run(statelessFrame(x.self, x.config, machine))
   }
+  const compiled = (kind: 'initial' | 'deployed'): Settings<Values>['defaults'] =>
+    Object.fromEntries(machine.config.flatMap(({ name, [kind]: expr }) => (expr ? [[name, compileSetting(expr)]] : [])))
   const settings: Settings<Values> = {
     fields: describe(machine).config,
-    defaults: Object.fromEntries(
-      machine.config.flatMap(field => (field.initial ? [[field.name, compileSetting(field.initial)]] : [])),
-    ),
+    defaults: compiled('initial'),
+    deployed: compiled('deployed'),
     requires: machine.requires.map(one => {
       const holds = compileSetting(one.condition)
       return { holds: x => holds(x) === true, reason: one.reason }
     }),
   }
-  return (self, given) => configure(settings, self, given)
+  return (self, given, deployed) => configure(settings, self, given, deployed)
 }
 
 function freshOf(machine: TMachine, scope: Scope): (context: Context<Values>) => Values {

@@ -29,7 +29,8 @@ describe('a configuration', () => {
       expect(Object.keys(given[machine.name] ?? {}).sort()).toEqual(
         machine.config
           .filter(
-            one => !['renewAt', 'reserve', 'queues', 'stallLimit', 'queueBytes', 'awaitsSaves'].includes(one.name),
+            one =>
+              !['renewAt', 'reserve', 'queues', 'stallLimit', 'queueBytes', 'awaitsSaves', 'opens'].includes(one.name),
           )
           .map(field => field.name)
           .sort(),

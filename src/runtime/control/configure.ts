@@ -35,9 +35,7 @@ export function machineConfigs(
   speaking: Speaking = 'Synchronised',
   promises: Promises = 'Manual',
   views?: ViewGroups,
-): Readonly<
-  Record<'Evs' | 'Totempg' | 'Replicator' | 'Sync' | 'Cpg' | 'Votequorum' | 'Views' | 'ViewFilter', MachineConfig>
-> {
+): Readonly<Record<'Evs' | 'Totempg' | 'Sync' | 'Cpg' | 'Votequorum' | 'Views' | 'ViewFilter', MachineConfig>> {
   const { totem, quorum, nodes } = conf
   const participants = views?.participants ? setOf(views.participants) : null
   const groups = (views?.groups ?? []).map(name => latin1(groupBytes(name) as Buffer))
@@ -61,7 +59,6 @@ export function machineConfigs(
       answersStaleJoins: false,
     },
     Totempg: { wire: true, netmtu: packetSizes(conf)[usableKnet(conf) ? 'knet' : 'udpu'] },
-    Replicator: { comparesDigests: true, checksStorage: true, tracksCommits: true },
     Sync: { services: setOf([2, 5]) },
     // Four times the largest message, as corosync queues (MESSAGE_QUEUE_MAX).
     Cpg: { enabled: true, underWay: 4 * 2 ** 20 },
@@ -81,7 +78,6 @@ export function machineConfigs(
     Views: {
       group: groups.at(-1) ?? null,
       further: setOf(groups.slice(0, -1)),
-      opens: true,
       listed: participants ?? setOf([]),
       underWay: 2 ** 20,
     },
@@ -89,7 +85,6 @@ export function machineConfigs(
     ViewFilter: {
       enabled: groups.length > 0,
       firstName: groups.at(-1) ?? '',
-      opens: true,
       participants,
       present: false,
       uniqueQuorum: !quorum.twoNode,

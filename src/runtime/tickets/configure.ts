@@ -79,7 +79,6 @@ export function ticketNode(
             keeps,
             recheck: Math.ceil(timeout / 8),
             assisted: true,
-            inquires: keeps === 'Registry',
           },
         }),
     Candidacy: {
@@ -97,7 +96,7 @@ export function ticketNode(
     RegistryMembers: { busyInterval: timeout, storesInCluster: floating },
   }
   const machines = Object.keys(configs).map(machineOf)
-  const made = machines.map(machine => machine.configure(self, configs[machine.name] ?? {}))
+  const made = machines.map(machine => machine.configure(self, configs[machine.name] ?? {}, true))
   const refused = made.flatMap(one => ('refused' in one ? one.refused : []))
   if (refused.length > 0) return { refused }
   const contexts = made.flatMap(one => ('config' in one ? [{ self, config: one.config }] : []))

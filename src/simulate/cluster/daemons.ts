@@ -206,15 +206,12 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
         ...(isParent && { Parent: parentConfigOf(world) }),
         ...machineConfigs(conf),
         ...(isOlder() && {
-          Replicator: { ...machineConfigs(conf).Replicator, protocol: world.setup.olderProtocol ?? oldestProtocol },
+          Replicator: { protocol: world.setup.olderProtocol ?? oldestProtocol },
         }),
         // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
         ControllerWords: { largestPart: 2000 },
         Controller: {
           initial: withSeededKey(conf === site.conf ? first : compiled(conf), keys),
-          comparesPlans: true,
-          carriesRoles: true,
-          survivesFailedPlans: true,
           takesProposals: world.setup.proposals === true,
           ...(!world.setup.booth && { window: 3 }),
         },

@@ -108,7 +108,10 @@ export class PropertyChecker {
         this.#evaluate(one)
       }
       if (this.#stale.size > 0) this.#stale.clear()
-      this.#beyond ??= bounds.find(one => propertyValueOf(() => one.evaluate(this.#view)) === false)
+      this.#beyond ??= bounds.find(one => {
+        this.#evaluating = one
+        return !one.evaluate(this.#view)
+      })
       this.begun = true
       if (begins) this.seen.add(begins)
     })
@@ -128,7 +131,7 @@ export class PropertyChecker {
     if (one.temporal === 'always') {
       if (!one.evaluate(this.#view)) this.fail(one.name, located(one), { why: one.text })
     } else if (one.temporal !== 'sometimes') this.#trackLiveness(one)
-    else if (!this.seen.has(one) && one.evaluate(this.#view)) this.seen.add(one)
+    else if (!(one.isTotal && this.seen.has(one)) && one.evaluate(this.#view)) this.seen.add(one)
   }
 
   #trackLiveness(one: ClosedProperty): void {
