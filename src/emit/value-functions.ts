@@ -1,12 +1,12 @@
 import { expressionsOf } from '../lang/interpret/walk.ts'
-import type { TExpr, TFn } from '../lang/typed.ts'
+import type { TExpr, TFn, Type } from '../lang/typed.ts'
 
 /**
  * Whether a function depends only on values. Functions over views belong to models: they are interpreted, or compiled by
  * `emitConditions`.
  */
 export function isValueFunction(fn: TFn): boolean {
-  return !reaches(fn, ['group', 'healed', 'inFlight'], one => one.params.some(param => param.type.kind === 'view'))
+  return !reaches(fn, ['group', 'healed', 'inFlight'], one => one.params.some(param => hasNodes(param.type)))
 }
 
 /** Whether a function, or one that it calls transitively, satisfies `predicate` or contains an expression of one of these kinds. */
@@ -24,4 +24,9 @@ export function reaches(
     }
   }
   return false
+}
+
+/** Whether this is the type of a model's node, or of a collection of those. */
+function hasNodes(type: Type): boolean {
+  return type.kind === 'view' || ('of' in type && hasNodes(type.of))
 }

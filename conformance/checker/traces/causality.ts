@@ -1,6 +1,7 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { NodeStep } from '../../../src/core/stack.ts'
 import { inWholeSeconds, isMember } from '../booth/traces.ts'
+import { Connections } from './connections.ts'
 import { hashOf, inFlightMs, Link, type Traffic } from './link.ts'
 import type { Follower } from './selection.ts'
 import { isBuffered, isFloating, isNextStart, type Stretch } from './stretch.ts'
@@ -33,6 +34,9 @@ export class Causality {
   /** Receipts that were let through although their sender was being recorded. Many of them show that the clocks differ. */
   unmatched = 0
   readonly #options: CausalityOptions
+  readonly #connections = new Connections()
+  /** The latest arrival has broken the contract of a satellite's connection. */
+  hasGap = false
   readonly #links = new Map<NodeId, Map<NodeId, Link>>()
   /** When each node last received a message of another or sent an unverified one, and when any node last received an unverified one. */
   readonly #heardAt = new Map<NodeId, number>()
@@ -71,10 +75,12 @@ export class Causality {
 
   begins(stretch: Stretch): void {
     if (stretch.header.resumes) this.isInDoubt = true
+    this.#connections.forget(stretch.header.node)
     for (const link of this.#links.get(stretch.header.node)?.values() ?? []) link.senderBegins()
   }
 
   ends({ header, time, offset }: Stretch): void {
+    this.#connections.forget(header.node)
     for (const links of this.#links.values()) links.get(header.node)?.receiverEnds(time + offset)
   }
 
@@ -82,6 +88,7 @@ export class Causality {
   receive(from: NodeId, receiver: Stretch, message: Named, hash: number): boolean {
     const { node } = receiver.header
     const [sender, link] = [this.#options.stretches.get(from), this.#links.get(from)?.get(node)]
+    this.hasGap = !this.#connections.receive(from, node, hash)
     if (from !== node) this.#heardAt.set(node, receiver.time + receiver.offset)
     if (!sender || !link?.canArrive(hash)) {
       this.isInDoubt = true
@@ -111,7 +118,10 @@ export class Causality {
       const rounded = inWholeSeconds(sender.node, effect.message)
       const counted = rounded ? hashOf(rounded) : exact
       for (const to of effect.to.items) {
-        const isRunning = this.#options.stretches.get(to)?.phase === 'running'
+        const receiver = this.#options.stretches.get(to)
+        const isRunning = receiver?.phase === 'running'
+        const stack = isRunning && receiver.release === sender.release ? receiver.node.stack : undefined
+        this.#connections.send(sender.header.node, to, stack, effect.message, exact)
         const link = this.#linkOf(sender, to)
         // A user's machine may `await` a message for any time.
         if (sender.header.model === undefined) link.forgetOld(time, isRunning ? this.#readUntil(to) : Infinity)

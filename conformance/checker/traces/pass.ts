@@ -23,7 +23,7 @@ import type { Release } from './linked-release.ts'
 import { merge, type Next } from './merge.ts'
 import type { Violation } from './property-checker.ts'
 import { PropertyCheckers } from './property-checkers.ts'
-import { type Refusal, rejectionOf, whyStuck } from './rejection.ts'
+import { type Refusal, rejectionOf, whyGap, whyStuck } from './rejection.ts'
 import { runtimeChecker } from './runtime/check.ts'
 import { type Follower, type Located, type Selection, withResults } from './selection.ts'
 import {
@@ -270,6 +270,8 @@ export class Pass {
     if (outside?.input.kind === 'message') this.#receive(stretch, outside.input, isInWindow)
     if (step) this.#causality.send(stretch, step, isInWindow)
     if (this.#mode === 'aligning') return undefined
+    if (isInWindow && outside?.input.kind === 'message' && this.#causality.hasGap)
+      return this.#rejected(next, whyGap(event))
     if (isInWindow) this.#visit?.(withResults(event, stretch, replayed), stretch.header)
     const doubt = this.#causality.unmatched > maxUnmatched ? this.#doubt(next) : undefined
     return doubt ?? this.#check(next, replayed, isInWindow ? (isFirst ? 'first' : 'inside') : 'before')
@@ -289,12 +291,8 @@ export class Pass {
     isInWindow: boolean,
   ): void {
     const sender = this.#stretches.get(from)
-    const isVerified = this.#causality.receive(
-      from,
-      receiver,
-      message,
-      this.#arriving.get(receiver.header.node) as number,
-    )
+    const hash = this.#arriving.get(receiver.header.node) as number
+    const isVerified = this.#causality.receive(from, receiver, message, hash)
     // A message that equals a recorded one may still have been sent after the end of a trace.
     if (isVerified && sender?.phase === 'running' && sender.release === receiver.release) return
     if (!isVerified) this.#unverified(from, receiver, isInWindow)

@@ -58,3 +58,8 @@ export function whyStuck(event: Event, wasSent: boolean): Refusal {
     : `node ${senderOf(event)} has sent no such message to node ${event.node}`
   return { why, rule: 'received', path: ['input', 'message'] }
 }
+
+export function whyGap(event: Event): Refusal {
+  const why = `this is not the next message that node ${senderOf(event)} has sent on its connection`
+  return { why, rule: 'received', path: ['input', 'message'] }
+}

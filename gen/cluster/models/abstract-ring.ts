@@ -68,8 +68,11 @@ import {
   type QuorumsIntersect,
   QuorumsIntersectShape,
 } from '../../cluster/properties.ts'
+import { read } from '../../cluster/stacks.ts'
 import { $hashes } from '../../hashes.ts'
 import {
+  type Multicast,
+  MulticastShape,
   type Regular,
   RegularShape,
   type RenewRing,
@@ -90,6 +93,9 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
  *
  * A member receives a new ring in two steps. `Formed` brings the transitional and the regular configuration, with the old quorum. Once
  * every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered after that.
+ *
+ * With `general`, `tellsCompanions` and `splitsRounds`, these two machines are the contracts of the ring, of quorum and of fence devices.
+ * They omit one thing: every member installs every ring that it is in, whereas in Totem the next change may interrupt that.
  */
 
 const file = 'spec/cluster/models/abstract-ring.mu'
@@ -106,7 +112,13 @@ export type Ordered = Rec & {
   readonly transitional: boolean
 }
 
-export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
+/** `along`: the members that come from the receiver's ring, if the room tells them. */
+export type Formed = Rec & {
+  readonly kind: 'Formed'
+  readonly ring: Ring
+  readonly members: SortedSet<NodeId>
+  readonly along: SortedSet<NodeId>
+}
 
 export type Ready = Rec & { readonly kind: 'Ready'; readonly ring: Ring }
 
@@ -145,6 +157,9 @@ export type DaemonExited = Rec & { readonly kind: 'Dark' }
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
+/** These nodes are cut off together. */
+export type Divide = Rec & { readonly kind: 'Divide'; readonly side: SortedSet<NodeId> }
+
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
 export type Straddle = Rec & { readonly kind: 'Straddle'; readonly alone: NodeId }
@@ -165,6 +180,16 @@ export type KillAll = Rec & { readonly kind: 'KillAll' }
 
 /** The daemon of this node is killed. */
 export type Kill = Rec & { readonly kind: 'Kill' }
+
+/**
+ * The contract of quorum: this node's verdict changes, whatever its members. A device, a reload or an operator can cause that.
+ */
+export type Revote = Rec & { readonly kind: 'Revote' }
+
+/**
+ * The contract of fence devices: a call fails now. If it `acts`, the device still cuts the power, at any later time.
+ */
+export type FailCall = Rec & { readonly kind: 'FailCall'; readonly acts: boolean }
 
 export const OrderedMessageShape: RecordShape = {
   kind: 'record',
@@ -195,7 +220,11 @@ export const FormedShape: RecordShape = {
   kind: 'record',
   name: 'Formed',
   tag: true,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } }],
+  fields: [
+    { name: 'ring', shape: RingShape },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'along', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
 }
 
 export const ReadyShape: RecordShape = {
@@ -270,6 +299,13 @@ export const PartShape: RecordShape = {
   fields: [{ name: 'alone', shape: { kind: 'node' } }],
 }
 
+export const DivideShape: RecordShape = {
+  kind: 'record',
+  name: 'Divide',
+  tag: true,
+  fields: [{ name: 'side', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
 export const TearShape: RecordShape = {
   kind: 'record',
   name: 'Tear',
@@ -315,6 +351,15 @@ export const KillAllShape: RecordShape = { kind: 'record', name: 'KillAll', tag:
 
 export const KillShape: RecordShape = { kind: 'record', name: 'Kill', tag: true, fields: [] }
 
+export const RevoteShape: RecordShape = { kind: 'record', name: 'Revote', tag: true, fields: [] }
+
+export const FailCallShape: RecordShape = {
+  kind: 'record',
+  name: 'FailCall',
+  tag: true,
+  fields: [{ name: 'acts', shape: { kind: 'bool' } }],
+}
+
 const Device$ = maker<Device>(
   'name',
   'check',
@@ -340,7 +385,8 @@ const Ordered$ = maker<Ordered>('kind', 'words', 'transitional')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const Switched$ = maker<Switched>('kind', 'node')
 const Ring$ = maker<Ring>('rep', 'seq')
-const Formed$ = maker<Formed>('kind', 'ring', 'members')
+const Formed$ = maker<Formed>('kind', 'ring', 'members', 'along')
+const surveys$ = maker<Surveys>('kind', 'node')
 const switches$ = maker<Switches>('kind', 'node')
 const tells$ = maker<Tells>('kind', 'node')
 const Here$ = maker<Here>('kind')
@@ -355,8 +401,8 @@ const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
-const Switch$ = maker<Switch>('kind', 'node')
 const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
+const Switch$ = maker<Switch>('kind', 'node')
 const DaemonExited$ = maker<DaemonExited>('kind')
 
 /**
@@ -410,6 +456,12 @@ export interface RoomConfig {
   readonly outside: SortedSet<NodeId>
   /** A starting daemon reaches only the ring of this node, if that has one. */
   readonly neighbour: NodeId | null
+  /** Whether members learn who comes with them. Otherwise each transitional configuration has one node. */
+  readonly tellsCompanions: boolean
+  /**
+   * Whether the messages of a round are ordered one by one. Otherwise they arrive together, in the order of their senders.
+   */
+  readonly splitsRounds: boolean
 }
 
 export interface RoomState {
@@ -495,6 +547,7 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .with('Here', () => (x, { from }) => onHere(x, from))
     .with('Gone', () => (x, { body }) => onGone(x, body as Gone))
     .with('Part', () => (x, { body }) => onPart(x, body as Part))
+    .with('Divide', () => (x, { body }) => onDivide(x, body as Divide))
     .with('Tear', () => (x, { body }) => onTear(x, body as Tear))
     .with('Straddle', () => (x, { body }) => onStraddle(x, body as Straddle))
     .with('Overhear', () => (x, { body }) => onOverhear(x, body as Overhear))
@@ -513,34 +566,34 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
 
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
-  if (x.asked(18, has(state.off, peer))) {
-    state.off = x.wrote(19, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(20, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '106:22')))
+  if (x.asked(19, has(state.off, peer))) {
+    state.off = x.wrote(20, without(state.off, setOf<NodeId>([peer])))
+    state.boots = x.wrote(21, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '121:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
-  if (x.asked(21, has(config.outside, peer))) {
-    state.present = x.wrote(22, union(state.present, setOf<NodeId>([peer])))
+  if (x.asked(22, has(config.outside, peer))) {
+    state.present = x.wrote(23, union(state.present, setOf<NodeId>([peer])))
   } else {
     const other = config.neighbour
     matched: {
       if (other !== null) {
-        if (x.asked(23, has(state.rings, other))) {
+        if (x.asked(24, has(state.rings, other))) {
           form(x, union(peersOf(x, other), setOf<NodeId>([peer])))
           break matched
         }
       }
       {
-        if (x.asked(24, state.bootsAlone)) {
-          state.bootsAlone = x.wrote(25, false)
+        if (x.asked(25, state.bootsAlone)) {
+          state.bootsAlone = x.wrote(26, false)
           x.emit(ContactLost$({ kind: 'ContactLost', machines: union(keysOf(state.rings), setOf<NodeId>([peer])) }))
           form(x, setOf<NodeId>([peer]))
-        } else if (x.asked(26, state.bootsTogether)) {
-          state.bootsTogether = x.wrote(27, false)
-          state.gathering = x.wrote(28, union(state.gathering, setOf<NodeId>([peer])))
+        } else if (x.asked(27, state.bootsTogether)) {
+          state.bootsTogether = x.wrote(28, false)
+          state.gathering = x.wrote(29, union(state.gathering, setOf<NodeId>([peer])))
         } else {
           form(x, union(union(keysOf(state.rings), state.gathering), setOf<NodeId>([peer])))
-          state.gathering = x.wrote(29, emptySet<NodeId>())
+          state.gathering = x.wrote(30, emptySet<NodeId>())
         }
         break matched
       }
@@ -550,13 +603,13 @@ function onHere(x: RoomWork, peer: NodeId): void {
 
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
-  state.dying = x.wrote(30, without(state.dying, setOf<NodeId>([peer])))
-  state.present = x.wrote(31, without(state.present, setOf<NodeId>([peer])))
-  state.gathering = x.wrote(32, without(state.gathering, setOf<NodeId>([peer])))
-  if (x.asked(33, has(keysOf(state.switched), peer))) {
+  state.dying = x.wrote(31, without(state.dying, setOf<NodeId>([peer])))
+  state.present = x.wrote(32, without(state.present, setOf<NodeId>([peer])))
+  state.gathering = x.wrote(33, without(state.gathering, setOf<NodeId>([peer])))
+  if (x.asked(34, has(keysOf(state.switched), peer))) {
     powerOff(x, peer)
   }
-  if (x.asked(34, has(keysOf(state.rings), peer))) {
+  if (x.asked(35, has(keysOf(state.rings), peer))) {
     withoutOfRoom(x, peer)
   }
 }
@@ -565,26 +618,40 @@ function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
+function onDivide(x: RoomWork, { side }: Divide): void {
+  const { state } = x
+  // these nodes share no ring with others
+  if (!x.asked(
+    36,
+    subset(side, keysOf(state.rings)) &&
+      subset(side, peersOf(x, min(side, '150:58'))) &&
+      !same(side, peersOf(x, min(side, '150:89'))),
+  )) return x.refuse(36)
+  x.emit(ContactLost$({ kind: 'ContactLost', machines: peersOf(x, min(side, '152:40')) }))
+  form(x, without(peersOf(x, min(side, '153:18')), side))
+  form(x, side)
+}
+
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
-  state.torn = x.wrote(35, setOf<NodeId>([alone]))
+  state.torn = x.wrote(37, setOf<NodeId>([alone]))
 }
 
 function onStraddle(x: RoomWork, { alone }: Straddle): void {
   const { state } = x
-  state.torn = x.wrote(36, setOf<NodeId>([alone]))
-  state.straddled = x.wrote(37, true)
+  state.torn = x.wrote(38, setOf<NodeId>([alone]))
+  state.straddled = x.wrote(39, true)
 }
 
 function onOverhear(x: RoomWork, { alone }: Overhear): void {
   const { state } = x
-  state.torn = x.wrote(38, setOf<NodeId>([alone]))
-  state.overhears = x.wrote(39, true)
+  state.torn = x.wrote(40, setOf<NodeId>([alone]))
+  state.overhears = x.wrote(41, true)
 }
 
 function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   const { state } = x
-  if (x.asked(40, has(keysOf(state.rings), node))) {
+  if (x.asked(42, has(keysOf(state.rings), node))) {
     form(x, peersOf(x, node))
   }
 }
@@ -595,25 +662,25 @@ function onRenew(x: RoomWork, peer: NodeId): void {
 
 function onBootAlone(x: RoomWork): void {
   const { state } = x
-  state.bootsAlone = x.wrote(41, true)
+  state.bootsAlone = x.wrote(43, true)
 }
 
 function onBootTogether(x: RoomWork): void {
   const { state } = x
-  state.bootsTogether = x.wrote(42, true)
+  state.bootsTogether = x.wrote(44, true)
 }
 
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
   if (!x.asked(
-    43,
+    45,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '150:38'), valueAt(state.rings, b, '150:50'))
+        b => !same(valueAt(state.rings, a, '172:38'), valueAt(state.rings, b, '172:50'))
       )
     ),
-  )) return x.refuse(43)
+  )) return x.refuse(45)
   form(x, keysOf(state.rings))
 }
 
@@ -621,20 +688,20 @@ function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
   if (!x.asked(
-    44,
+    46,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '154:38'), valueAt(state.rings, b, '154:50'))
+        b => same(valueAt(state.rings, a, '176:38'), valueAt(state.rings, b, '176:50'))
       )
     ),
-  )) return x.refuse(44)
+  )) return x.refuse(46)
   x.emit(ContactLost$({ kind: 'ContactLost', machines: keysOf(state.rings) }))
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
-  state.dying = x.wrote(45, keysOf(state.rings))
-  state.rings = x.wrote(46, emptyMap<NodeId, Ring>())
-  state.rounds = x.wrote(47, emptyMap<NodeId, List<ControllerMessage>>())
-  state.unready = x.wrote(48, emptySet<NodeId>())
-  state.carried = x.wrote(49, emptyMap<NodeId, List<ControllerMessage>>())
+  state.dying = x.wrote(47, keysOf(state.rings))
+  state.rings = x.wrote(48, emptyMap<NodeId, Ring>())
+  state.rounds = x.wrote(49, emptyMap<NodeId, List<ControllerMessage>>())
+  state.unready = x.wrote(50, emptySet<NodeId>())
+  state.carried = x.wrote(51, emptyMap<NodeId, List<ControllerMessage>>())
 }
 
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
@@ -649,74 +716,74 @@ function onUnplug(x: RoomWork, { node }: Unplug): void {
 function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
   // the next ring has interrupted the synchronisation
-  if (!x.asked(50, same(get(state.rings, peer), ring))) return x.refuse(50)
-  state.unready = x.wrote(51, without(state.unready, setOf<NodeId>([peer])))
+  if (!x.asked(52, same(get(state.rings, peer), ring))) return x.refuse(52)
+  state.unready = x.wrote(53, without(state.unready, setOf<NodeId>([peer])))
   const view = peersOf(x, peer)
-  if (!x.asked(52, !meets(state.unready, view))) return x.refuse(52) // other members are not ready
+  if (!x.asked(54, !meets(state.unready, view))) return x.refuse(54) // other members are not ready
   x.send(Synced$({ kind: 'Synced', members: view }), view)
   let words: List<OrderedMessage> = List.of<OrderedMessage>()
   for (const [n, queue] of pairs(keepKeys(state.carried, view))) {
     words = concat(words, new List<OrderedMessage>(queue.items.map(msg => OrderedMessage$({ word: msg, from: n }))))
   }
-  if (x.asked(53, size(words) !== 0)) {
+  if (x.asked(55, size(words) !== 0)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
   }
-  state.carried = x.wrote(54, dropKeys(state.carried, view))
+  state.carried = x.wrote(56, dropKeys(state.carried, view))
 }
 
 function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(55, has(keysOf(state.rings), peer))) return x.refuse(55) // its daemon is being killed
-  if (x.asked(56, has(state.unready, peer))) {
+  if (!x.asked(57, has(keysOf(state.rings), peer))) return x.refuse(57) // its daemon is being killed
+  if (x.asked(58, has(state.unready, peer))) {
     state.carried = x.wrote(
-      57,
+      59,
       put(state.carried, peer, append(get(state.carried, peer) ?? List.of<ControllerMessage>(), msg)),
     )
     return
   }
   const view = peersOf(x, peer)
   state.rounds = x.wrote(
-    58,
+    60,
     put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<ControllerMessage>(), msg)),
   )
   let words: List<OrderedMessage> = List.of<OrderedMessage>()
-  for (let turn = 0; x.asked(59, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '234:5')
+  for (let turn = 0; x.asked(61, size(due(x, view)) !== 0); turn++) {
+    round(turn, 100, '262:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<OrderedMessage>(
         senders.items.map(
-          n => OrderedMessage$({ word: itemAt(valueAt(state.rounds, n, '236:45'), 0, '236:45'), from: n })
+          n => OrderedMessage$({ word: itemAt(valueAt(state.rounds, n, '264:45'), 0, '264:45'), from: n })
         ),
       ),
     )
     state.rounds = x.wrote(
-      60,
+      62,
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<ControllerMessage>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '237:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '237:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '265:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '265:46'), 1)] as const
           ),
         ),
       ),
     )
   }
-  if (!x.asked(61, size(words) !== 0)) return x.refuse(61) // the round is not complete
-  if (x.asked(62, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
+  if (!x.asked(63, size(words) !== 0)) return x.refuse(63) // the round is not complete
+  if (x.asked(64, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), state.torn)
     x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, state.torn))
-    part(x, min(state.torn, '243:12'))
-    state.torn = x.wrote(63, emptySet<NodeId>())
-    state.overhears = x.wrote(64, false)
-  } else if (x.asked(65, has(state.torn, peer) && !state.overhears)) {
+    part(x, min(state.torn, '271:12'))
+    state.torn = x.wrote(65, emptySet<NodeId>())
+    state.overhears = x.wrote(66, false)
+  } else if (x.asked(67, has(state.torn, peer) && !state.overhears)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), peer)
-    if (x.asked(66, state.straddled)) {
+    if (x.asked(68, state.straddled)) {
       x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, setOf<NodeId>([peer])))
     }
-    state.torn = x.wrote(67, emptySet<NodeId>())
-    state.straddled = x.wrote(68, false)
+    state.torn = x.wrote(69, emptySet<NodeId>())
+    state.straddled = x.wrote(70, false)
     part(x, peer)
   } else {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
@@ -746,7 +813,7 @@ function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '184:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '206:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
@@ -772,32 +839,46 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
 }
 
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
-  const { state } = x
-  state.highest = x.wrote(13, int(state.highest + 1, '203:16'))
-  const ring = Ring$({ rep: min(view, '204:26'), seq: state.highest })
-  x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
-  state.rings = x.wrote(14, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
-  state.unready = x.wrote(15, union(state.unready, view))
-  for (const [n2, queue] of pairs(keepKeys(state.rounds, view))) {
+  const { config, state } = x
+  state.highest = x.wrote(13, int(state.highest + 1, '225:16'))
+  const ring = Ring$({ rep: min(view, '226:26'), seq: state.highest })
+  if (x.asked(14, config.tellsCompanions)) {
+    for (const n of view.items) {
+      x.send(
+        Formed$({
+          kind: 'Formed',
+          ring,
+          members: view,
+          along: has(state.rings, n) ? intersect(peersOf(x, n), view) : emptySet<NodeId>(),
+        }),
+        n,
+      )
+    }
+  } else {
+    x.send(Formed$({ kind: 'Formed', ring, members: view, along: emptySet<NodeId>() }), view)
+  }
+  state.rings = x.wrote(15, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n2 => [n2, ring] as const))))
+  state.unready = x.wrote(16, union(state.unready, view))
+  for (const [n3, queue] of pairs(keepKeys(state.rounds, view))) {
     state.carried = x.wrote(
-      16,
-      put(state.carried, n2, concat(get(state.carried, n2) ?? List.of<ControllerMessage>(), queue)),
+      17,
+      put(state.carried, n3, concat(get(state.carried, n3) ?? List.of<ControllerMessage>(), queue)),
     )
   }
-  state.rounds = x.wrote(17, dropKeys(state.rounds, view))
+  state.rounds = x.wrote(18, dropKeys(state.rounds, view))
 }
 
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '101:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '116:72'))).map(([n, r]) => n),
   )
 }
 
-function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
+function due({ config, state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '257:68'))).map(
-      ([n, queue]) => n
-    ),
+    pairs(keepKeys(state.rounds, view)).filter(
+      ([n, queue]) => config.splitsRounds || !isRound(itemAt(queue, 0, '285:91'))
+    ).map(([n, queue]) => n),
   )
   return size(free) === 0 && subset(view, keysOf(state.rounds)) ? view : free
 }
@@ -806,84 +887,90 @@ const settingsOfRoom: Settings<RoomConfig> = {
   fields: [
     { name: 'outside', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
     { name: 'neighbour', shape: { kind: 'option', of: { kind: 'node' } }, optional: true },
+    { name: 'tellsCompanions', shape: { kind: 'bool' }, optional: true },
+    { name: 'splitsRounds', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     outside: () => emptySet<NodeId>(),
     neighbour: () => null,
+    tellsCompanions: () => false,
+    splitsRounds: () => false,
   },
   requires: [],
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 171, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 172, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 175, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 176, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 177, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 182, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 185, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 189, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 196, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 197, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'assign', file, line: 198, column: 5, text: 'unready := unready - { node }', field: 'unready' },
-  /* 11 */ { kind: 'assign', file, line: 199, column: 5, text: 'carried := carried - { node }', field: 'carried' },
-  /* 12 */ { kind: 'if', file, line: 200, column: 8, text: 'others != {}' },
-  /* 13 */ { kind: 'assign', file, line: 203, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 14 */ { kind: 'assign', file, line: 206, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 15 */ { kind: 'assign', file, line: 207, column: 5, text: 'unready := unready + view', field: 'unready' },
-  /* 16 */ { kind: 'assign', file, line: 208, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
-  /* 17 */ { kind: 'assign', file, line: 209, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 18 */ { kind: 'if', file, line: 104, column: 8, text: 'peer in off' },
-  /* 19 */ { kind: 'assign', file, line: 105, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 20 */ { kind: 'assign', file, line: 106, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 21 */ { kind: 'if', file, line: 110, column: 8, text: 'peer in config.outside' },
-  /* 22 */ { kind: 'assign', file, line: 111, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 23 */ { kind: 'where', file, line: 112, column: 51, text: 'other in rings' },
-  /* 24 */ { kind: 'if', file, line: 114, column: 15, text: 'bootsAlone' },
-  /* 25 */ { kind: 'assign', file, line: 115, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
-  /* 26 */ { kind: 'if', file, line: 118, column: 15, text: 'bootsTogether' },
-  /* 27 */ { kind: 'assign', file, line: 119, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
-  /* 28 */ { kind: 'assign', file, line: 120, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
-  /* 29 */ { kind: 'assign', file, line: 123, column: 7, text: 'gathering := {}', field: 'gathering' },
-  /* 30 */ { kind: 'assign', file, line: 127, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 31 */ { kind: 'assign', file, line: 128, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 32 */ { kind: 'assign', file, line: 129, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
-  /* 33 */ { kind: 'if', file, line: 130, column: 8, text: 'peer in keys(switched)' },
-  /* 34 */ { kind: 'if', file, line: 131, column: 8, text: 'peer in keys(rings)' },
-  /* 35 */ { kind: 'assign', file, line: 134, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 36 */ { kind: 'assign', file, line: 136, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 37 */ { kind: 'assign', file, line: 137, column: 5, text: 'straddled := true', field: 'straddled' },
-  /* 38 */ { kind: 'assign', file, line: 140, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 39 */ { kind: 'assign', file, line: 141, column: 5, text: 'overhears := true', field: 'overhears' },
-  /* 40 */ { kind: 'if', file, line: 144, column: 8, text: 'node in keys(rings)' },
-  /* 41 */ { kind: 'assign', file, line: 147, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
-  /* 42 */ { kind: 'assign', file, line: 148, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
-  /* 43 */ { kind: 'when', file, line: 150, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 44 */ { kind: 'when', file, line: 154, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 45 */ { kind: 'assign', file, line: 157, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 46 */ { kind: 'assign', file, line: 158, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 47 */ { kind: 'assign', file, line: 159, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 48 */ { kind: 'assign', file, line: 160, column: 5, text: 'unready := {}', field: 'unready' },
-  /* 49 */ { kind: 'assign', file, line: 161, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 50 */ { kind: 'when', file, line: 212, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
-  /* 51 */ { kind: 'assign', file, line: 213, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
-  /* 52 */ { kind: 'when', file, line: 215, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
-  /* 53 */ { kind: 'if', file, line: 221, column: 8, text: 'words != []' },
-  /* 54 */ { kind: 'assign', file, line: 222, column: 5, text: 'carried := carried - view', field: 'carried' },
-  /* 55 */ { kind: 'when', file, line: 226, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
-  /* 56 */ { kind: 'if', file, line: 227, column: 8, text: 'peer in unready' },
-  /* 57 */ { kind: 'assign', file, line: 228, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
-  /* 58 */ { kind: 'assign', file, line: 232, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 59 */ { kind: 'while', file, line: 234, column: 11, text: 'due(view) != {}' },
-  /* 60 */ { kind: 'assign', file, line: 237, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 61 */ { kind: 'when', file, line: 239, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 62 */ { kind: 'if', file, line: 240, column: 8, text: 'overhears and torn subset view - { peer }' },
-  /* 63 */ { kind: 'assign', file, line: 244, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 64 */ { kind: 'assign', file, line: 245, column: 7, text: 'overhears := false', field: 'overhears' },
-  /* 65 */ { kind: 'if', file, line: 246, column: 15, text: 'peer in torn and not overhears' },
-  /* 66 */ { kind: 'if', file, line: 248, column: 10, text: 'straddled' },
-  /* 67 */ { kind: 'assign', file, line: 249, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 68 */ { kind: 'assign', file, line: 250, column: 7, text: 'straddled := false', field: 'straddled' },
+  /* 0 */ { kind: 'assign', file, line: 193, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 194, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 197, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 198, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 199, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 204, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 207, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 211, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 218, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 219, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'assign', file, line: 220, column: 5, text: 'unready := unready - { node }', field: 'unready' },
+  /* 11 */ { kind: 'assign', file, line: 221, column: 5, text: 'carried := carried - { node }', field: 'carried' },
+  /* 12 */ { kind: 'if', file, line: 222, column: 8, text: 'others != {}' },
+  /* 13 */ { kind: 'assign', file, line: 225, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 14 */ { kind: 'if', file, line: 227, column: 8, text: 'config.tellsCompanions' },
+  /* 15 */ { kind: 'assign', file, line: 234, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 16 */ { kind: 'assign', file, line: 235, column: 5, text: 'unready := unready + view', field: 'unready' },
+  /* 17 */ { kind: 'assign', file, line: 236, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
+  /* 18 */ { kind: 'assign', file, line: 237, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 19 */ { kind: 'if', file, line: 119, column: 8, text: 'peer in off' },
+  /* 20 */ { kind: 'assign', file, line: 120, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 21 */ { kind: 'assign', file, line: 121, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 22 */ { kind: 'if', file, line: 125, column: 8, text: 'peer in config.outside' },
+  /* 23 */ { kind: 'assign', file, line: 126, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 24 */ { kind: 'where', file, line: 127, column: 51, text: 'other in rings' },
+  /* 25 */ { kind: 'if', file, line: 129, column: 15, text: 'bootsAlone' },
+  /* 26 */ { kind: 'assign', file, line: 130, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
+  /* 27 */ { kind: 'if', file, line: 133, column: 15, text: 'bootsTogether' },
+  /* 28 */ { kind: 'assign', file, line: 134, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
+  /* 29 */ { kind: 'assign', file, line: 135, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
+  /* 30 */ { kind: 'assign', file, line: 138, column: 7, text: 'gathering := {}', field: 'gathering' },
+  /* 31 */ { kind: 'assign', file, line: 142, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 32 */ { kind: 'assign', file, line: 143, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 33 */ { kind: 'assign', file, line: 144, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
+  /* 34 */ { kind: 'if', file, line: 145, column: 8, text: 'peer in keys(switched)' },
+  /* 35 */ { kind: 'if', file, line: 146, column: 8, text: 'peer in keys(rings)' },
+  /* 36 */ { kind: 'when', file, line: 150, column: 10, text: 'side subset keys(rings) and side subset peersOf(min(side)) and side != peersOf(min(side))', reason: 'these nodes share no ring with others' },
+  /* 37 */ { kind: 'assign', file, line: 156, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 38 */ { kind: 'assign', file, line: 158, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 39 */ { kind: 'assign', file, line: 159, column: 5, text: 'straddled := true', field: 'straddled' },
+  /* 40 */ { kind: 'assign', file, line: 162, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 41 */ { kind: 'assign', file, line: 163, column: 5, text: 'overhears := true', field: 'overhears' },
+  /* 42 */ { kind: 'if', file, line: 166, column: 8, text: 'node in keys(rings)' },
+  /* 43 */ { kind: 'assign', file, line: 169, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
+  /* 44 */ { kind: 'assign', file, line: 170, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
+  /* 45 */ { kind: 'when', file, line: 172, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 46 */ { kind: 'when', file, line: 176, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 47 */ { kind: 'assign', file, line: 179, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 48 */ { kind: 'assign', file, line: 180, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 49 */ { kind: 'assign', file, line: 181, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 50 */ { kind: 'assign', file, line: 182, column: 5, text: 'unready := {}', field: 'unready' },
+  /* 51 */ { kind: 'assign', file, line: 183, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 52 */ { kind: 'when', file, line: 240, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
+  /* 53 */ { kind: 'assign', file, line: 241, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
+  /* 54 */ { kind: 'when', file, line: 243, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
+  /* 55 */ { kind: 'if', file, line: 249, column: 8, text: 'words != []' },
+  /* 56 */ { kind: 'assign', file, line: 250, column: 5, text: 'carried := carried - view', field: 'carried' },
+  /* 57 */ { kind: 'when', file, line: 254, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
+  /* 58 */ { kind: 'if', file, line: 255, column: 8, text: 'peer in unready' },
+  /* 59 */ { kind: 'assign', file, line: 256, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
+  /* 60 */ { kind: 'assign', file, line: 260, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 61 */ { kind: 'while', file, line: 262, column: 11, text: 'due(view) != {}' },
+  /* 62 */ { kind: 'assign', file, line: 265, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 63 */ { kind: 'when', file, line: 267, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 64 */ { kind: 'if', file, line: 268, column: 8, text: 'overhears and torn subset view - { peer }' },
+  /* 65 */ { kind: 'assign', file, line: 272, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 66 */ { kind: 'assign', file, line: 273, column: 7, text: 'overhears := false', field: 'overhears' },
+  /* 67 */ { kind: 'if', file, line: 274, column: 15, text: 'peer in torn and not overhears' },
+  /* 68 */ { kind: 'if', file, line: 276, column: 10, text: 'straddled' },
+  /* 69 */ { kind: 'assign', file, line: 277, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 70 */ { kind: 'assign', file, line: 278, column: 7, text: 'straddled := false', field: 'straddled' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -924,7 +1011,18 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
 
 /** Forms rings, orders their messages, and holds the power switches of all machines. */
 export const Room: Machine<RoomConfig, RoomState, {
-  hears: Gone | Part | Tear | Straddle | Overhear | LoseToken | BootAlone | BootTogether | Mend | KillAll | Unplug,
+  hears: Gone
+    | Part
+    | Divide
+    | Tear
+    | Straddle
+    | Overhear
+    | LoseToken
+    | BootAlone
+    | BootTogether
+    | Mend
+    | KillAll
+    | Unplug,
   emits: PoweredOff | ContactLost | PoweredOn | LoseToken,
   messages: Here | Renew | Switch | Ready | Carry | KillDaemon | Switched | Formed | Welcome | Synced | Ordered,
 }> = {
@@ -940,6 +1038,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   hears: [
     GoneShape,
     PartShape,
+    DivideShape,
     TearShape,
     StraddleShape,
     OverhearShape,
@@ -978,18 +1077,29 @@ export interface RoomPortConfig {
   /** `switch` can also unfence a node, which takes time. */
   readonly unfences: boolean
   readonly topology: Topology
+  /** The stack has `ControllerWords`, quorum may change within a ring, and the topology comes late. */
+  readonly general: boolean
 }
 
 export interface RoomPortState {
   readonly welcomed: boolean
   readonly complete: boolean
   readonly current: Ring
+  /**
+   * With `general`: the latest verdict on this ring, whether `Revote` has reversed it, and the targets of the calls in flight.
+   */
+  readonly ringVerdict: QuorumChanged | null
+  readonly isRevoted: boolean
+  readonly fenceCalls: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
 type RoomPortGiven = Given<RoomPortConfig>
 type RoomPortReading = Reading<RoomPortConfig, RoomPortState>
 type RoomPortWork = Work<RoomPortConfig, RoomPortState>
+
+type Surveys = Rec & { readonly kind: 'surveys'; readonly node: NodeId }
+const surveys = (node: NodeId): Surveys => surveys$({ kind: 'surveys', node })
 
 type Switches = Rec & { readonly kind: 'switches'; readonly node: NodeId }
 const switches = (node: NodeId): Switches => switches$({ kind: 'switches', node })
@@ -1003,6 +1113,9 @@ function freshOfRoomPort({ self }: RoomPortGiven): RoomPortState {
     welcomed: false,
     complete: false,
     current: Ring$({ rep: self, seq: 0 }),
+    ringVerdict: null,
+    isRevoted: false,
+    fenceCalls: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -1013,6 +1126,9 @@ function copyOfRoomPort(state: RoomPortState): Open<RoomPortState> {
     welcomed: state.welcomed,
     complete: state.complete,
     current: state.current,
+    ringVerdict: state.ringVerdict,
+    isRevoted: state.isRevoted,
+    fenceCalls: state.fenceCalls,
     armed: state.armed,
   }
 }
@@ -1025,10 +1141,14 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .with('RenewRing', () => x => onRenewRing(x))
     .with('Welcome', () => (x, { body }) => onWelcome(x, body as Welcome))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
     .with('Formed', () => (x, { body }) => onFormed(x, body as Formed))
     .with('Synced', () => (x, { body }) => onSynced(x, body as Synced))
+    .with('Revote', () => x => onRevote(x))
     .with('Survey', () => (x, { body }) => onQueryTopology(x, body as QueryTopology))
+    .with('surveys', () => (x, { body }) => onSurveys(x, body as Surveys))
+    .with('FailCall', () => (x, { body }) => onFailCall(x, body as FailCall))
     .with('Shoot', () => (x, { body }) => onCallFenceAgent(x, body as CallFenceAgent))
     .with('switches', () => (x, { body }) => onSwitches(x, body as Switches))
     .with('Switched', () => (x, { body }) => onSwitched(x, body as Switched))
@@ -1041,7 +1161,7 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
 
 function onStart(x: RoomPortWork): void {
   const { config } = x
-  if (x.asked(1, config.joinsAtStart)) {
+  if (x.asked(5, config.joinsAtStart)) {
     x.send(Here$({ kind: 'Here' }), config.room)
   }
 }
@@ -1058,19 +1178,33 @@ function onRenewRing(x: RoomPortWork): void {
 
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
-  state.welcomed = x.wrote(2, true)
+  state.welcomed = x.wrote(6, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config } = x
-  x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
+  if (x.asked(7, !config.general)) {
+    x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
+  }
+}
+
+function onMulticast(x: RoomPortWork, { payload }: Multicast): void {
+  const { config } = x
+  if (!x.asked(8, payload.kind === 'GroupMcast')) return x.refuse(8) // it is no message of a controller
+  if (payload.kind === 'GroupMcast') {
+    const { body: body2 } = payload
+    if (!x.asked(9, config.general)) return x.refuse(9) // it is no message of a controller
+    for (const msg of read(body2).items) {
+      x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
+    }
+  } else {}
 }
 
 function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   const { self, state } = x
-  if (!x.asked(3, state.welcomed)) return x.refuse(3) // the input is for an earlier incarnation
-  if (x.asked(4, transitional)) {
+  if (!x.asked(10, state.welcomed)) return x.refuse(10) // the input is for an earlier incarnation
+  if (x.asked(11, transitional)) {
     x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: setOf<NodeId>([self]) }))
   }
   for (const said of words.items) {
@@ -1078,48 +1212,86 @@ function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   }
 }
 
-function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
+function onFormed(x: RoomPortWork, { ring, members, along }: Formed): void {
   const { config, self, state } = x
-  if (!x.asked(5, state.welcomed)) return x.refuse(5) // the input is for an earlier incarnation
-  x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: setOf<NodeId>([self]) }))
-  state.current = x.wrote(6, ring)
+  if (!x.asked(12, state.welcomed)) return x.refuse(12) // the input is for an earlier incarnation
+  x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: union(along, setOf<NodeId>([self])) }))
+  state.current = x.wrote(13, ring)
+  state.ringVerdict = x.wrote(14, null)
   x.emit(Regular$({ kind: 'Regular', ring, members }))
   x.send(Ready$({ kind: 'Ready', ring }), config.room)
-  if (x.asked(7, ring.seq === 1)) {
+  if (x.asked(15, ring.seq === 1)) {
     x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: config.quorum > 1 }))
   }
 }
 
 function onSynced(x: RoomPortWork, { members }: Synced): void {
   const { config, state } = x
-  if (!x.asked(8, state.welcomed)) return x.refuse(8) // the input is for an earlier incarnation
+  if (!x.asked(16, state.welcomed)) return x.refuse(16) // the input is for an earlier incarnation
   const votes = size(members)
-  state.complete = x.wrote(9, state.complete || votes >= config.all)
-  x.emit(QuorumChanged$({
-    kind: 'QuorumChanged',
-    quorate: state.complete && (votes >= config.quorum || members.items.some(n => n === config.tieBreaker)),
-    members,
-    total: votes,
-    quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '323:17') - 1, '323:17'),
-  }))
+  state.complete = x.wrote(17, state.complete || votes >= config.all)
+  const enough = state.complete && (votes >= config.quorum || members.items.some(n => n === config.tieBreaker))
+  announce(
+    x,
+    QuorumChanged$({
+      kind: 'QuorumChanged',
+      quorate: enough !== state.isRevoted,
+      members,
+      total: votes,
+      quorum: config.quorum,
+      expected: int(int(2 * config.quorum, '367:19') - 1, '367:19'),
+    }),
+  )
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
+}
+
+function onRevote(x: RoomPortWork): void {
+  const { state } = x
+  state.isRevoted = x.wrote(18, !state.isRevoted)
+  const it = state.ringVerdict
+  if (it !== null) {
+    announce(x, alter(it, { quorate: !it.quorate }))
+  } else {}
 }
 
 function onQueryTopology(x: RoomPortWork, { node }: QueryTopology): void {
   const { config } = x
+  if (x.asked(19, config.general)) {
+    x.arm(surveys(node), 1000)
+  } else {
+    x.emit(TopologyResult$({ kind: 'Surveyed', node, topology: config.topology }))
+  }
+}
+
+function onSurveys(x: RoomPortWork, { node }: Surveys): void {
+  const { config } = x
   x.emit(TopologyResult$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
+function onFailCall(x: RoomPortWork, { acts }: FailCall): void {
+  const { state } = x
+  if (!x.asked(20, size(state.fenceCalls) !== 0)) return x.refuse(20) // no call is in flight
+  const node = min(state.fenceCalls, '392:16')
+  state.fenceCalls = x.wrote(21, without(state.fenceCalls, setOf<NodeId>([node])))
+  x.cancel(tells(node))
+  if (x.asked(22, !acts)) {
+    x.cancel(switches(node))
+  }
+  x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: false, inconclusive: false }))
+}
+
 function onCallFenceAgent(x: RoomPortWork, { device, node, action }: CallFenceAgent): void {
-  const { config, self } = x
-  if (x.asked(10, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
-    if (x.asked(11, config.lagging)) {
+  const { config, self, state } = x
+  if (x.asked(23, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
+    if (x.asked(24, config.general)) {
+      state.fenceCalls = x.wrote(25, union(state.fenceCalls, setOf<NodeId>([node])))
+    }
+    if (x.asked(26, config.lagging)) {
       x.arm(switches(node), 1000)
     } else {
       x.send(Switch$({ kind: 'Switch', node }), config.room)
     }
-  } else if (x.asked(12, device === 'switch' && action === 'on' && config.unfences)) {
+  } else if (x.asked(27, device === 'switch' && action === 'on' && config.unfences)) {
     x.arm(tells(node), 1000)
   } else {
     x.emit(FenceAgentResult$({
@@ -1139,16 +1311,17 @@ function onSwitches(x: RoomPortWork, { node }: Switches): void {
 
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
-  if (!x.asked(13, state.welcomed)) return x.refuse(13) // the input is for an earlier incarnation
-  if (x.asked(14, config.slow)) {
+  if (!x.asked(28, state.welcomed)) return x.refuse(28) // the input is for an earlier incarnation
+  if (!x.asked(29, has(state.fenceCalls, node) || !config.general)) return x.refuse(29) // the call has failed
+  if (x.asked(30, config.slow)) {
     x.arm(tells(node), 1000)
   } else {
-    x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
+    succeed(x, node)
   }
 }
 
 function onTells(x: RoomPortWork, { node }: Tells): void {
-  x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
+  succeed(x, node)
 }
 
 function onKillDaemon(x: RoomPortWork): void {
@@ -1157,7 +1330,7 @@ function onKillDaemon(x: RoomPortWork): void {
 
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
-  if (x.asked(15, state.welcomed)) {
+  if (x.asked(31, state.welcomed)) {
     x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([self]) }))
   }
   end(x)
@@ -1167,9 +1340,33 @@ function onReadyToExit(x: RoomPortWork): void {
   end(x)
 }
 
+function announce(x: RoomPortWork, now: QuorumChanged): void {
+  const { config, state } = x
+  if (x.asked(0, config.general)) {
+    state.ringVerdict = x.wrote(1, now)
+  }
+  if (x.asked(2, now.quorate && state.isRevoted)) {
+    x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: false }))
+  }
+  x.emit(QuorumChanged$({
+    kind: 'QuorumChanged',
+    quorate: now.quorate,
+    members: now.members,
+    total: now.total,
+    quorum: now.quorum,
+    expected: now.expected,
+  }))
+}
+
+function succeed(x: RoomPortWork, node: NodeId): void {
+  const { state } = x
+  state.fenceCalls = x.wrote(3, without(state.fenceCalls, setOf<NodeId>([node])))
+  x.emit(FenceAgentResult$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
+}
+
 function end(x: RoomPortWork): void {
   const { state } = x
-  if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
+  if (!x.asked(4, state.welcomed)) return // the input is for an earlier incarnation
   x.emit(DaemonExited$({ kind: 'Dark' }))
 }
 
@@ -1185,6 +1382,7 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
     { name: 'unwired', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
     { name: 'unfences', shape: { kind: 'bool' }, optional: true },
     { name: 'topology', shape: TopologyShape, optional: true },
+    { name: 'general', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     all: () => 0,
@@ -1195,27 +1393,44 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
     unwired: () => emptySet<NodeId>(),
     unfences: () => false,
     topology: () => Topology$({ levels: List.of<Level>(), devices }),
+    general: () => false,
   },
   requires: [],
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 360, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 1 */ { kind: 'if', file, line: 292, column: 8, text: 'config.joinsAtStart' },
-  /* 2 */ { kind: 'assign', file, line: 297, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 3 */ { kind: 'when', file, line: 302, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'if', file, line: 303, column: 8, text: 'transitional' },
-  /* 5 */ { kind: 'when', file, line: 307, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 6 */ { kind: 'assign', file, line: 309, column: 5, text: 'current := ring', field: 'current' },
-  /* 7 */ { kind: 'if', file, line: 312, column: 8, text: 'ring.seq == 1' },
-  /* 8 */ { kind: 'when', file, line: 315, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 9 */ { kind: 'assign', file, line: 317, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 10 */ { kind: 'if', file, line: 330, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 11 */ { kind: 'if', file, line: 331, column: 10, text: 'config.lagging' },
-  /* 12 */ { kind: 'if', file, line: 332, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
-  /* 13 */ { kind: 'when', file, line: 344, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 14 */ { kind: 'if', file, line: 345, column: 8, text: 'config.slow' },
-  /* 15 */ { kind: 'if', file, line: 355, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'if', file, line: 377, column: 8, text: 'config.general' },
+  /* 1 */ { kind: 'assign', file, line: 377, column: 25, text: 'ringVerdict := Some(now)', field: 'ringVerdict' },
+  /* 2 */ { kind: 'if', file, line: 378, column: 8, text: 'now.quorate and isRevoted' },
+  /* 3 */ { kind: 'assign', file, line: 420, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 4 */ { kind: 'when', file, line: 431, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 5 */ { kind: 'if', file, line: 327, column: 8, text: 'config.joinsAtStart' },
+  /* 6 */ { kind: 'assign', file, line: 332, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 7 */ { kind: 'if', file, line: 336, column: 8, text: 'not config.general' },
+  /* 8 */ { kind: 'when', file, line: 339, column: 10, text: 'payload is GroupMcast(_, _, body, _) and config.general', reason: 'it is no message of a controller' },
+  /* 9 */ { kind: 'when', file, line: 339, column: 51, text: 'config.general', reason: 'it is no message of a controller' },
+  /* 10 */ { kind: 'when', file, line: 343, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 11 */ { kind: 'if', file, line: 344, column: 8, text: 'transitional' },
+  /* 12 */ { kind: 'when', file, line: 348, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 13 */ { kind: 'assign', file, line: 350, column: 5, text: 'current := ring', field: 'current' },
+  /* 14 */ { kind: 'assign', file, line: 351, column: 5, text: 'ringVerdict := None', field: 'ringVerdict' },
+  /* 15 */ { kind: 'if', file, line: 354, column: 8, text: 'ring.seq == 1' },
+  /* 16 */ { kind: 'when', file, line: 357, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 17 */ { kind: 'assign', file, line: 359, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 18 */ { kind: 'assign', file, line: 373, column: 5, text: 'isRevoted := not isRevoted', field: 'isRevoted' },
+  /* 19 */ { kind: 'if', file, line: 383, column: 8, text: 'config.general' },
+  /* 20 */ { kind: 'when', file, line: 391, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
+  /* 21 */ { kind: 'assign', file, line: 393, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 22 */ { kind: 'if', file, line: 395, column: 8, text: 'not acts' },
+  /* 23 */ { kind: 'if', file, line: 399, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 24 */ { kind: 'if', file, line: 400, column: 10, text: 'config.general' },
+  /* 25 */ { kind: 'assign', file, line: 400, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
+  /* 26 */ { kind: 'if', file, line: 401, column: 10, text: 'config.lagging' },
+  /* 27 */ { kind: 'if', file, line: 402, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
+  /* 28 */ { kind: 'when', file, line: 414, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 29 */ { kind: 'when', file, line: 415, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
+  /* 30 */ { kind: 'if', file, line: 416, column: 8, text: 'config.slow' },
+  /* 31 */ { kind: 'if', file, line: 426, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1223,6 +1438,9 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
     { name: 'welcomed', shape: { kind: 'bool' }, durable: false },
     { name: 'complete', shape: { kind: 'bool' }, durable: false },
     { name: 'current', shape: RingShape, durable: false },
+    { name: 'ringVerdict', shape: { kind: 'option', of: QuorumChangedShape }, durable: false },
+    { name: 'isRevoted', shape: { kind: 'bool' }, durable: false },
+    { name: 'fenceCalls', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfRoomPort,
   react: reactOfRoomPort,
@@ -1231,17 +1449,26 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
 
 /** A node's end of the ring, and its fence devices. */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
-  hears: JoinRing | RenewRing | Announce | QueryTopology | CallFenceAgent | Kill | ReadyToExit,
-  emits: DaemonExited
+  hears: JoinRing
+    | RenewRing
+    | Announce
+    | Multicast
+    | Revote
+    | QueryTopology
+    | FailCall
+    | CallFenceAgent
+    | Kill
+    | ReadyToExit,
+  emits: QuorumsIntersect
+    | QuorumChanged
+    | FenceAgentResult
+    | DaemonExited
     | Booted
     | Transitional
     | Announced
     | Regular
-    | QuorumsIntersect
-    | QuorumChanged
     | SyncDone
     | TopologyResult
-    | FenceAgentResult
     | ContactLost,
   messages: Welcome | Ordered | Formed | Synced | Switched | KillDaemon | Here | Renew | Carry | Ready | Switch,
 }> = {
@@ -1253,6 +1480,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   phases: [],
   state: rulesOfRoomPort.state,
   timers: [
+    { kind: 'record', name: 'surveys', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
     { kind: 'record', name: 'switches', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
     { kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
   ],
@@ -1261,23 +1489,26 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     JoinRingShape,
     RenewRingShape,
     AnnounceShape,
+    MulticastShape,
+    RevoteShape,
     QueryTopologyShape,
+    FailCallShape,
     CallFenceAgentShape,
     KillShape,
     ReadyToExitShape,
   ],
   sends: [HereShape, RenewShape, CarryShape, ReadyShape, SwitchShape],
   emits: [
+    QuorumsIntersectShape,
+    QuorumChangedShape,
+    FenceAgentResultShape,
     DaemonExitedShape,
     BootedShape,
     TransitionalShape,
     AnnouncedShape,
     RegularShape,
-    QuorumsIntersectShape,
-    QuorumChangedShape,
     SyncDoneShape,
     TopologyResultShape,
-    FenceAgentResultShape,
     ContactLostShape,
   ],
   sites: sitesOfRoomPort,

@@ -67,6 +67,8 @@ const RscLocation$ = maker<Constraint>('kind', '_1')
 
 export const whenever: Rule = Known$({ kind: 'Known', holds: true })
 
+export const fourHosts: SortedMap<NodeId, number> = mapOf<NodeId, number>([[1, 0], [2, 1], [3, 2], [4, 3]])
+
 export function value(t: string, truth: boolean | null, ms: number | null): Value {
   return Value$({ text: t, truth, score: null, ms, number: null, thousandths: null })
 }
@@ -136,12 +138,12 @@ export function cluster(fencing: boolean, watched: List<number>): Cluster {
   })
 }
 
-/** The fenced cluster with one, two or three nodes. */
+/** The fenced cluster with one to four nodes. */
 export function sized(count: number): Cluster {
   return Cluster$({
     source: '',
-    cib: trial(take(List.of<string>('a', 'b', 'c'), count), true, List.of<number>()),
-    hosts: keepPairs(cluster(true, List.of<number>()).hosts, (n, h) => h < count),
+    cib: trial(take(List.of<string>('a', 'b', 'c', 'd'), count), true, List.of<number>()),
+    hosts: keepPairs(fourHosts, (n, h) => h < count),
   })
 }
 
@@ -160,7 +162,7 @@ export function bare(count: number): Cluster {
 
 /** `web` as a promotable clone, which every node may promote. */
 export function promotable(given2: Cluster, notify: boolean): Cluster {
-  const web = itemAt(given2.cib.resources, 0, '72:13')
+  const web = itemAt(given2.cib.resources, 0, '74:13')
   const meta = set(mapOf<string, Value>([['promotable', value('', true, null)], ['notify', value('', notify, null)]]))
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -197,17 +199,20 @@ export function monitored(given2: Cluster): Cluster {
 export function withResourceOption(given2: Cluster, name2: string, setting: Value): Cluster {
   let given3: Cluster = given2
   for (const r2 of indices(given3.cib.resources).items.filter(
-    r => itemAt(given3.cib.resources, r, '97:11').name === 'web'
+    r => itemAt(given3.cib.resources, r, '99:11').name === 'web'
   )) {
     given3 = alter(given3, {
       cib: alter(given3.cib, {
         resources: replaceAt(
           given3.cib.resources,
           r2,
-          alter(itemAt(given3.cib.resources, r2, '98:7'), {
-            meta: concat(set(mapOf<string, Value>([[name2, setting]])), itemAt(given3.cib.resources, r2, '98:63').meta),
+          alter(itemAt(given3.cib.resources, r2, '100:7'), {
+            meta: concat(
+              set(mapOf<string, Value>([[name2, setting]])),
+              itemAt(given3.cib.resources, r2, '100:63').meta,
+            ),
           }),
-          '98:7',
+          '100:7',
         ),
       }),
     })
@@ -235,7 +240,7 @@ export function withAddressAfter(given2: Cluster, task: string): Cluster {
     cib: alter(given3.cib, {
       resources: append(
         given3.cib.resources,
-        alter(itemAt(cluster(true, List.of<number>()).cib.resources, 0, '107:54'), { name: 'address' }),
+        alter(itemAt(cluster(true, List.of<number>()).cib.resources, 0, '109:54'), { name: 'address' }),
       ),
     }),
   })
@@ -259,13 +264,13 @@ export function withAddressAfter(given2: Cluster, task: string): Cluster {
 export function withStuck(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
-      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '124:66'), { name: 'stuck' })),
+      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '126:66'), { name: 'stuck' })),
     }),
   })
 }
 
 export function withDisabled(given2: Cluster, device: string): Cluster {
-  const entry = alter(itemAt(given2.cib.resources, 0, '128:15'), {
+  const entry = alter(itemAt(given2.cib.resources, 0, '130:15'), {
     name: device,
     class: 'stonith',
     meta: set(mapOf<string, Value>([['target-role', value('stopped', null, null)]])),
@@ -291,13 +296,13 @@ export function inMaintenance(given2: Cluster, host: number): Cluster {
       nodes: replaceAt(
         changed.cib.nodes,
         host,
-        alter(itemAt(changed.cib.nodes, host, '143:3'), {
+        alter(itemAt(changed.cib.nodes, host, '145:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['maintenance', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, host, '144:63').permanent,
+            itemAt(given2.cib.nodes, host, '146:63').permanent,
           ),
         }),
-        '143:3',
+        '145:3',
       ),
     }),
   })
@@ -326,13 +331,13 @@ export function unpromoted(given2: Cluster): Cluster {
     resources: replaceAt(
       cib.resources,
       0,
-      alter(itemAt(cib.resources, 0, '157:3'), {
+      alter(itemAt(cib.resources, 0, '159:3'), {
         meta: concat(
-          itemAt(cib.resources, 0, '157:28').meta,
+          itemAt(cib.resources, 0, '159:28').meta,
           set(mapOf<string, Value>([['target-role', value('unpromoted', null, null)]])),
         ),
       }),
-      '157:3',
+      '159:3',
     ),
   })
   return alter(given2, { cib })
@@ -359,13 +364,13 @@ export function withOneInstance(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '170:3'), {
+        alter(itemAt(given3.cib.resources, 0, '172:3'), {
           meta: concat(
             set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]])),
-            itemAt(given3.cib.resources, 0, '171:93').meta,
+            itemAt(given3.cib.resources, 0, '173:93').meta,
           ),
         }),
-        '170:3',
+        '172:3',
       ),
     }),
   })
@@ -411,12 +416,12 @@ export function monitoredByRole(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         1,
-        alter(itemAt(given3.cib.resources, 1, '192:3'), {
+        alter(itemAt(given3.cib.resources, 1, '194:3'), {
           operations: new List<Operation>(
             promotableRoles.items.map(
               role => Operation$({
                 name: taskMonitor,
-                interval: int(1000 * role, '193:44'),
+                interval: int(1000 * role, '195:44'),
                 role,
                 values: emptyMap<string, Value>(),
                 blocks: List.of<NameValueSet>(),
@@ -424,7 +429,7 @@ export function monitoredByRole(given2: Cluster): Cluster {
             ),
           ),
         }),
-        '192:3',
+        '194:3',
       ),
     }),
   })
@@ -441,13 +446,13 @@ export function withOnFail(cluster2: Cluster, task: string, interval: number, po
       resources: replaceAt(
         cluster3.cib.resources,
         e,
-        alter(itemAt(cluster3.cib.resources, e, '202:3'), {
+        alter(itemAt(cluster3.cib.resources, e, '204:3'), {
           operations: append(
-            itemAt(cluster3.cib.resources, e, '203:5').operations,
+            itemAt(cluster3.cib.resources, e, '205:5').operations,
             Operation$({ name: task, interval, role: unknown_, values, blocks: List.of<NameValueSet>() }),
           ),
         }),
-        '202:3',
+        '204:3',
       ),
     }),
   })

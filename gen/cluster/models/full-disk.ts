@@ -133,10 +133,10 @@ const settings: Settings<SmallDiskConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 25, column: 5, text: 'isFull := true', field: 'isFull' },
-  /* 1 */ { kind: 'assign', file, line: 30, column: 5, text: 'behind := isFull and now != storedAuthors', field: 'behind' },
-  /* 2 */ { kind: 'if', file, line: 31, column: 8, text: 'not behind' },
-  /* 3 */ { kind: 'assign', file, line: 31, column: 21, text: 'storedAuthors := now', field: 'storedAuthors' },
+  /* 0 */ { kind: 'assign', file, line: 26, column: 5, text: 'isFull := true', field: 'isFull' },
+  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'behind := isFull and now != storedAuthors', field: 'behind' },
+  /* 2 */ { kind: 'if', file, line: 32, column: 8, text: 'not behind' },
+  /* 3 */ { kind: 'assign', file, line: 32, column: 21, text: 'storedAuthors := now', field: 'storedAuthors' },
 ]
 
 const rules: Rules<SmallDiskConfig, SmallDiskState> = {
@@ -150,7 +150,10 @@ const rules: Rules<SmallDiskConfig, SmallDiskState> = {
   draft: (before, write) => produce<SmallDiskState, Open<SmallDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore` and the runtime's store. When it is full, it has no space for a further edit. */
+/**
+ * Stands in for `CibStore` and the runtime's store. When it is full, it has no space for a further edit. Unlike the contract
+ * `AnyDisk`, it answers at once.
+ */
 export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   hears: Fill | SaveCib | CheckSpace | CheckStored,
   emits: CibLoaded | DiskChanged | SpaceChecked | StoredChecked,

@@ -85,10 +85,10 @@ const settings: Settings<FencedOnceConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 16, column: 8, text: 'done' },
-  /* 1 */ { kind: 'assign', file, line: 16, column: 15, text: 'fenced := fenced + { target }', field: 'fenced' },
-  /* 2 */ { kind: 'assign', file, line: 18, column: 35, text: 'fenced := fenced - { machine }', field: 'fenced' },
-  /* 3 */ { kind: 'assert', file, line: 20, column: 31, text: 'action != "reboot" or target not in fenced' },
+  /* 0 */ { kind: 'if', file, line: 15, column: 8, text: 'done' },
+  /* 1 */ { kind: 'assign', file, line: 15, column: 15, text: 'fenced := fenced + { target }', field: 'fenced' },
+  /* 2 */ { kind: 'assign', file, line: 17, column: 35, text: 'fenced := fenced - { machine }', field: 'fenced' },
+  /* 3 */ { kind: 'assert', file, line: 19, column: 31, text: 'action != "reboot" or target not in fenced' },
 ]
 
 const rules: Rules<FencedOnceConfig, FencedOnceState> = {

@@ -204,18 +204,18 @@ const settings: Settings<OnlookerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 62, column: 5, text: 'latest := now', field: 'latest' },
-  /* 1 */ { kind: 'if', file, line: 63, column: 8, text: 'not syncing' },
-  /* 2 */ { kind: 'assign', file, line: 63, column: 22, text: 'synced := now', field: 'synced' },
-  /* 3 */ { kind: 'when', file, line: 38, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
-  /* 4 */ { kind: 'assign', file, line: 40, column: 5, text: 'uttered := true', field: 'uttered' },
-  /* 5 */ { kind: 'assign', file, line: 44, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 6 */ { kind: 'assign', file, line: 45, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
-  /* 7 */ { kind: 'assign', file, line: 46, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
-  /* 8 */ { kind: 'if', file, line: 50, column: 8, text: 'msg == ResumeWithoutSatellites(ring) and not syncing' },
-  /* 9 */ { kind: 'assign', file, line: 53, column: 7, text: 'carried := true', field: 'carried' },
-  /* 10 */ { kind: 'assign', file, line: 57, column: 5, text: 'ring := done', field: 'ring' },
-  /* 11 */ { kind: 'assign', file, line: 58, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 0 */ { kind: 'assign', file, line: 63, column: 5, text: 'latest := now', field: 'latest' },
+  /* 1 */ { kind: 'if', file, line: 64, column: 8, text: 'not syncing' },
+  /* 2 */ { kind: 'assign', file, line: 64, column: 22, text: 'synced := now', field: 'synced' },
+  /* 3 */ { kind: 'when', file, line: 39, column: 10, text: 'not uttered and not syncing and size(synced.members) == 2', reason: 'each node sends one message, on a synchronised ring of both' },
+  /* 4 */ { kind: 'assign', file, line: 41, column: 5, text: 'uttered := true', field: 'uttered' },
+  /* 5 */ { kind: 'assign', file, line: 45, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 6 */ { kind: 'assign', file, line: 46, column: 5, text: 'repeated := members == latest.members', field: 'repeated' },
+  /* 7 */ { kind: 'assign', file, line: 47, column: 5, text: 'latest := latest with { members: members, heard: [] }', field: 'latest' },
+  /* 8 */ { kind: 'if', file, line: 51, column: 8, text: 'msg == ResumeWithoutSatellites(ring) and not syncing' },
+  /* 9 */ { kind: 'assign', file, line: 54, column: 7, text: 'carried := true', field: 'carried' },
+  /* 10 */ { kind: 'assign', file, line: 58, column: 5, text: 'ring := done', field: 'ring' },
+  /* 11 */ { kind: 'assign', file, line: 59, column: 5, text: 'syncing := false', field: 'syncing' },
 ]
 
 const rules: Rules<OnlookerConfig, OnlookerState> = {

@@ -233,7 +233,9 @@ const rules: Rules<LateDiskConfig, LateDiskState> = {
   draft: (before, write) => produce<LateDiskState, Open<LateDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore` and the runtime's saves. */
+/**
+ * Stands in for `CibStore` and the runtime's saves. Unlike the contract `AnyDisk`, it answers all open questions alike.
+ */
 export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   hears: SaveCib | SaveCommitState | AwaitSave | CheckStored | EndSave,
   emits: SaveEnded | StoredChecked | CibLoaded | CommitStateLoaded,

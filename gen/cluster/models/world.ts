@@ -52,7 +52,14 @@ import {
 } from '../../cluster/messages.ts'
 import { type Booted, BootedShape, type Kill, KillShape } from '../../cluster/models/abstract-ring.ts'
 import { cluster, redefined, unmanaged, withOption } from '../../cluster/models/cibs.ts'
-import { type AgentResult, type Instance, type Job, JobShape } from '../../cluster/outcomes.ts'
+import {
+  type EndCall,
+  EndCallShape,
+  type TakeEffect,
+  TakeEffectShape,
+  isTruthful,
+} from '../../cluster/models/contracts/agents.ts'
+import { type AgentResult, type Instance, type Job, JobShape, failed } from '../../cluster/outcomes.ts'
 import {
   type Activated,
   ActivatedShape,
@@ -343,10 +350,10 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 66, column: 32, text: 'latestCommit := commit', field: 'latestCommit' },
-  /* 1 */ { kind: 'assign', file, line: 68, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 2 */ { kind: 'assign', file, line: 69, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 72, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 67, column: 32, text: 'latestCommit := commit', field: 'latestCommit' },
+  /* 1 */ { kind: 'assign', file, line: 69, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 73, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -360,7 +367,9 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. */
+/**
+ * Stands in for `CibStore`. It can lose its contents, or its last write. Unlike the contract `AnyDisk`, it saves with each step.
+ */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCommitState | SaveCib | LoseDisk,
   emits: CibLoaded | CommitStateLoaded | QuorumsIntersect | Kill,
@@ -486,6 +495,8 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('takes', () => x => onTakes(x))
     .with('Break', () => x => onBreak(x))
+    .with('TakeEffect', () => x => onTakeEffect(x))
+    .with('EndCall', () => (x, { body }) => onEndCall(x, body as EndCall))
     .with('Fail', () => x => onFail(x))
     .with('Die', () => x => onDie(x))
     .with('Recover', () => x => onRecover(x))
@@ -596,26 +607,60 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
+function onTakeEffect(x: TrialsWork): void {
+  const { state } = x
+  if (!x.asked(44, state.doing !== null)) return x.refuse(44) // no action is in flight
+  const job = state.doing
+  if (job !== null) {
+    if (!x.asked(45, job.task !== taskMonitor)) return x.refuse(45) // no action is in flight
+    act(x, job.task)
+  } else {}
+}
+
+function onEndCall(x: TrialsWork, { ending, acted }: EndCall): void {
+  const { state } = x
+  if (!x.asked(46, state.doing !== null)) return x.refuse(46) // no such call is in flight
+  const job = state.doing
+  if (job !== null) {
+    if (!x.asked(47, !(acted && job.task === taskMonitor))) return x.refuse(47) // no such call is in flight
+    const isActive: boolean = (acted ? job.task !== taskStop : state.active) as boolean
+    // the contract forbids it
+    if (!x.asked(
+      48,
+      isTruthful(job, ending, isActive, acted ? job.task === taskPromote : state.promoted),
+    )) return x.refuse(48)
+    state.doing = x.wrote(49, null)
+    x.cancel(takes)
+    if (x.asked(50, acted)) {
+      act(x, job.task)
+    }
+    if (x.asked(51, failed(job, ending))) {
+      reportCondition(x, false)
+    }
+    x.emit(AgentExited$({ kind: 'Ended', job, ending }))
+  } else {}
+}
+
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(44, true)
+  state.fails = x.wrote(52, true)
 }
 
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(45, state.active)) return x.refuse(45) // it does not run
+  if (!x.asked(53, state.active)) return x.refuse(53) // it does not run
   act(x, taskStop)
-  state.died = x.wrote(46, true)
-  state.unconfirmed = x.wrote(47, 0)
+  state.died = x.wrote(54, true)
+  state.unconfirmed = x.wrote(55, 0)
   reportCondition(x, false)
 }
 
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
-  if (!x.asked(48, state.died)) return x.refuse(48) // it has not died, or the cluster has recovered it
-  state.died = x.wrote(49, false)
-  state.active = x.wrote(50, true)
-  state.unconfirmed = x.wrote(51, 2)
+  if (!x.asked(56, state.died)) return x.refuse(56) // it has not died, or the cluster has recovered it
+  state.died = x.wrote(57, false)
+  state.active = x.wrote(58, true)
+  state.unconfirmed = x.wrote(59, 2)
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
@@ -673,7 +718,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(8, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '239:22'))
+      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '255:22'))
       if (x.asked(10, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -686,7 +731,7 @@ function finish(x: TrialsWork): void {
       ending: AgentResult$({
         status: statusDone,
         code,
-        at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '253:13'),
+        at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '269:13'),
         reason: '',
       }),
     }))
@@ -760,58 +805,66 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 184, column: 8, text: 'job.task in { taskStart, taskStop }' },
-  /* 1 */ { kind: 'assign', file, line: 185, column: 7, text: 'address := job.task == taskStart', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 200, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 227, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 228, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'assign', file, line: 229, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
-  /* 6 */ { kind: 'if', file, line: 232, column: 8, text: 'failing' },
-  /* 7 */ { kind: 'assign', file, line: 233, column: 7, text: 'fails := false', field: 'fails' },
-  /* 8 */ { kind: 'if', file, line: 238, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 9 */ { kind: 'assign', file, line: 239, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 10 */ { kind: 'if', file, line: 240, column: 10, text: 'unconfirmed == 0' },
-  /* 11 */ { kind: 'where', file, line: 259, column: 15, text: 't == taskStart' },
-  /* 12 */ { kind: 'where', file, line: 260, column: 15, text: 't == taskPromote' },
-  /* 13 */ { kind: 'where', file, line: 261, column: 15, text: 't == taskDemote' },
-  /* 14 */ { kind: 'where', file, line: 262, column: 15, text: 't == taskStop' },
-  /* 15 */ { kind: 'assign', file, line: 265, column: 5, text: 'active := task != taskStop', field: 'active' },
-  /* 16 */ { kind: 'assign', file, line: 266, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
-  /* 17 */ { kind: 'when', file, line: 141, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 18 */ { kind: 'assign', file, line: 142, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 19 */ { kind: 'assign', file, line: 143, column: 5, text: 'active := false', field: 'active' },
-  /* 20 */ { kind: 'assign', file, line: 144, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 21 */ { kind: 'assign', file, line: 145, column: 5, text: 'address := false', field: 'address' },
-  /* 22 */ { kind: 'assign', file, line: 146, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 23 */ { kind: 'assign', file, line: 147, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 24 */ { kind: 'when', file, line: 148, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 25 */ { kind: 'if', file, line: 153, column: 8, text: 'active' },
-  /* 26 */ { kind: 'assign', file, line: 155, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 27 */ { kind: 'if', file, line: 157, column: 8, text: 'job.name == "address"' },
-  /* 28 */ { kind: 'if', file, line: 161, column: 8, text: 'job.name != "web" and job.task != taskStart' },
-  /* 29 */ { kind: 'when', file, line: 164, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 30 */ { kind: 'if', file, line: 167, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
-  /* 31 */ { kind: 'if', file, line: 169, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
-  /* 32 */ { kind: 'assign', file, line: 175, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 33 */ { kind: 'if', file, line: 176, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
-  /* 34 */ { kind: 'assign', file, line: 176, column: 53, text: 'definition := planned', field: 'definition' },
-  /* 35 */ { kind: 'if', file, line: 177, column: 8, text: 'job.task != taskMonitor' },
-  /* 36 */ { kind: 'assign', file, line: 178, column: 7, text: 'died := false', field: 'died' },
-  /* 37 */ { kind: 'assign', file, line: 179, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 38 */ { kind: 'assign', file, line: 205, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 39 */ { kind: 'assign', file, line: 206, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 40 */ { kind: 'assign', file, line: 209, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 41 */ { kind: 'assign', file, line: 210, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 42 */ { kind: 'when', file, line: 222, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 43 */ { kind: 'assign', file, line: 223, column: 5, text: 'fails := true', field: 'fails' },
-  /* 44 */ { kind: 'assign', file, line: 269, column: 13, text: 'fails := true', field: 'fails' },
-  /* 45 */ { kind: 'when', file, line: 271, column: 10, text: 'active', reason: 'it does not run' },
-  /* 46 */ { kind: 'assign', file, line: 273, column: 5, text: 'died := true', field: 'died' },
-  /* 47 */ { kind: 'assign', file, line: 274, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 48 */ { kind: 'when', file, line: 278, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 49 */ { kind: 'assign', file, line: 279, column: 5, text: 'died := false', field: 'died' },
-  /* 50 */ { kind: 'assign', file, line: 280, column: 5, text: 'active := true', field: 'active' },
-  /* 51 */ { kind: 'assign', file, line: 281, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 185, column: 8, text: 'job.task in { taskStart, taskStop }' },
+  /* 1 */ { kind: 'assign', file, line: 186, column: 7, text: 'address := job.task == taskStart', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 201, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 243, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 244, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'assign', file, line: 245, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
+  /* 6 */ { kind: 'if', file, line: 248, column: 8, text: 'failing' },
+  /* 7 */ { kind: 'assign', file, line: 249, column: 7, text: 'fails := false', field: 'fails' },
+  /* 8 */ { kind: 'if', file, line: 254, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 9 */ { kind: 'assign', file, line: 255, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 10 */ { kind: 'if', file, line: 256, column: 10, text: 'unconfirmed == 0' },
+  /* 11 */ { kind: 'where', file, line: 275, column: 15, text: 't == taskStart' },
+  /* 12 */ { kind: 'where', file, line: 276, column: 15, text: 't == taskPromote' },
+  /* 13 */ { kind: 'where', file, line: 277, column: 15, text: 't == taskDemote' },
+  /* 14 */ { kind: 'where', file, line: 278, column: 15, text: 't == taskStop' },
+  /* 15 */ { kind: 'assign', file, line: 281, column: 5, text: 'active := task != taskStop', field: 'active' },
+  /* 16 */ { kind: 'assign', file, line: 282, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
+  /* 17 */ { kind: 'when', file, line: 142, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 18 */ { kind: 'assign', file, line: 143, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 19 */ { kind: 'assign', file, line: 144, column: 5, text: 'active := false', field: 'active' },
+  /* 20 */ { kind: 'assign', file, line: 145, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 21 */ { kind: 'assign', file, line: 146, column: 5, text: 'address := false', field: 'address' },
+  /* 22 */ { kind: 'assign', file, line: 147, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 23 */ { kind: 'assign', file, line: 148, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 24 */ { kind: 'when', file, line: 149, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 25 */ { kind: 'if', file, line: 154, column: 8, text: 'active' },
+  /* 26 */ { kind: 'assign', file, line: 156, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 27 */ { kind: 'if', file, line: 158, column: 8, text: 'job.name == "address"' },
+  /* 28 */ { kind: 'if', file, line: 162, column: 8, text: 'job.name != "web" and job.task != taskStart' },
+  /* 29 */ { kind: 'when', file, line: 165, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 30 */ { kind: 'if', file, line: 168, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
+  /* 31 */ { kind: 'if', file, line: 170, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
+  /* 32 */ { kind: 'assign', file, line: 176, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 33 */ { kind: 'if', file, line: 177, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
+  /* 34 */ { kind: 'assign', file, line: 177, column: 53, text: 'definition := planned', field: 'definition' },
+  /* 35 */ { kind: 'if', file, line: 178, column: 8, text: 'job.task != taskMonitor' },
+  /* 36 */ { kind: 'assign', file, line: 179, column: 7, text: 'died := false', field: 'died' },
+  /* 37 */ { kind: 'assign', file, line: 180, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 38 */ { kind: 'assign', file, line: 206, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 39 */ { kind: 'assign', file, line: 207, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 40 */ { kind: 'assign', file, line: 210, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 41 */ { kind: 'assign', file, line: 211, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 42 */ { kind: 'when', file, line: 223, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 43 */ { kind: 'assign', file, line: 224, column: 5, text: 'fails := true', field: 'fails' },
+  /* 44 */ { kind: 'when', file, line: 228, column: 10, text: 'doing is Some(job) and job.task != taskMonitor', reason: 'no action is in flight' },
+  /* 45 */ { kind: 'when', file, line: 228, column: 33, text: 'job.task != taskMonitor', reason: 'no action is in flight' },
+  /* 46 */ { kind: 'when', file, line: 232, column: 10, text: 'doing is Some(job) and not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
+  /* 47 */ { kind: 'when', file, line: 232, column: 33, text: 'not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
+  /* 48 */ { kind: 'when', file, line: 234, column: 10, text: 'isTruthful(job, ending, isActive, if acted then job.task == taskPromote else promoted)', reason: 'the contract forbids it' },
+  /* 49 */ { kind: 'assign', file, line: 236, column: 5, text: 'doing := None', field: 'doing' },
+  /* 50 */ { kind: 'if', file, line: 238, column: 8, text: 'acted' },
+  /* 51 */ { kind: 'if', file, line: 239, column: 8, text: 'failed(job, ending)' },
+  /* 52 */ { kind: 'assign', file, line: 285, column: 13, text: 'fails := true', field: 'fails' },
+  /* 53 */ { kind: 'when', file, line: 287, column: 10, text: 'active', reason: 'it does not run' },
+  /* 54 */ { kind: 'assign', file, line: 289, column: 5, text: 'died := true', field: 'died' },
+  /* 55 */ { kind: 'assign', file, line: 290, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 56 */ { kind: 'when', file, line: 294, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 57 */ { kind: 'assign', file, line: 295, column: 5, text: 'died := false', field: 'died' },
+  /* 58 */ { kind: 'assign', file, line: 296, column: 5, text: 'active := true', field: 'active' },
+  /* 59 */ { kind: 'assign', file, line: 297, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -840,7 +893,18 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
  * resource never ends.
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
-  hears: Booted | Planned | RunAgent | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
+  hears: Booted
+    | Planned
+    | RunAgent
+    | Synchronized
+    | Reconfigured
+    | CompareParameters
+    | Break
+    | TakeEffect
+    | EndCall
+    | Fail
+    | Die
+    | Recover,
   emits: ConditionChanged | AgentExited | Activated | Deactivated | Inherited | OperationsOverlap | ParametersCompared,
   messages: RequestState,
 }> = {
@@ -861,6 +925,8 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
     ReconfiguredShape,
     CompareParametersShape,
     BreakShape,
+    TakeEffectShape,
+    EndCallShape,
     FailShape,
     DieShape,
     RecoverShape,
@@ -1008,7 +1074,7 @@ function onRequestAnswered(x: ConsoleWork, { id, done: done2 }: RequestAnswered)
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<OperatorRequest>([itemAt(state.wishes, int(id - 1, '335:66'), '335:59')])),
+      union(state.acknowledged, setOf<OperatorRequest>([itemAt(state.wishes, int(id - 1, '351:66'), '351:59')])),
     )
   }
 }
@@ -1024,7 +1090,7 @@ function replace(x: ConsoleWork, given2: Cluster): void {
 
 /** Each change of parameters has its own label. */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '330:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '346:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -1038,9 +1104,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 306, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 335, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 335, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 322, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 351, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 351, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1140,9 +1206,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 347, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 349, column: 49, text: 'job.task != taskStart or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 350, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 363, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 365, column: 49, text: 'job.task != taskStart or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 366, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {

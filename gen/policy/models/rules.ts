@@ -28,7 +28,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import { type Fact, FactShape, type Setting } from '../../policy/models/facts.ts'
 import { type PlannedAction, PlannedActionShape } from '../../policy/models/plans.ts'
 import { clusterNodes } from '../../policy/models/status.ts'
-import { taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
+import { exitOk, taskMigrateFrom, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Task, promoted, unknown_ } from '../../policy/state.ts'
 
@@ -103,9 +103,21 @@ export function executed(facts: List<Fact>, plan: SortedMap<PlannedAction, Sorte
       const { name: name2, node } = fact
       copies = union(copies, setOf<ActiveCopy>([ActiveCopy$({ name: name2, node, leads: false })]))
     } else {}
+    matched: {
+      if (fact.kind === 'Migrated') {
+        const { name: name3, task, code } = fact
+        if (task === taskMigrateFrom && code === exitOk) {
+          copies = union(copies, setOf<ActiveCopy>([ActiveCopy$({ name: name3, node: 'n2', leads: false })]))
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
     if (fact.kind === 'Leads') {
-      const { name: name3, node: node2 } = fact
-      copies = union(copies, setOf<ActiveCopy>([ActiveCopy$({ name: name3, node: node2, leads: true })]))
+      const { name: name4, node: node2 } = fact
+      copies = union(copies, setOf<ActiveCopy>([ActiveCopy$({ name: name4, node: node2, leads: true })]))
     } else {}
   }
   let e: Execution = Execution$({
@@ -116,13 +128,13 @@ export function executed(facts: List<Fact>, plan: SortedMap<PlannedAction, Sorte
   })
   let done2: number = -1
   for (let turn = 0; size(e.earlier) > done2; turn++) {
-    round(turn, 1000, '24:3')
+    round(turn, 1000, '27:3')
     done2 = size(e.earlier)
     for (const [action, inputs] of pairs(dropKeys(plan, keysOf(e.earlier)))) {
       if (inputs.items.every(input2 => has(e.earlier, input2))) {
         let all: SortedSet<PlannedAction> = inputs
         for (const input3 of inputs.items) {
-          all = union(all, valueAt(e.earlier, input3, '29:44'))
+          all = union(all, valueAt(e.earlier, input3, '32:44'))
         }
         e = alter(e, { earlier: put(e.earlier, action, all) })
         e = alter(e, { final: afterAction(e.final, action) })
@@ -226,7 +238,7 @@ export function leaves(e: Execution, name2: string): List<string> {
 export function limitOf(e: Execution, clone: string, option: string, otherwise: number): number {
   return first(
     new List<number>(
-      range(0, 3, '73:21').items.filter(
+      range(0, 3, '76:21').items.filter(
         n => states(e, Meta$({ kind: 'Meta', name: clone, option, value: Number$({ kind: 'Number', _1: n }) }))
       ),
     ),
@@ -249,7 +261,7 @@ export function fencedNodes(e: Execution): SortedSet<string> {
 }
 
 export function waitsFor(e: Execution, later: SortedSet<PlannedAction>, firsts: SortedSet<PlannedAction>): boolean {
-  return later.items.every(a => subset(firsts, valueAt(e.earlier, a, '85:36')))
+  return later.items.every(a => subset(firsts, valueAt(e.earlier, a, '88:36')))
 }
 
 export function activations(e: Execution): SortedSet<PlannedAction> {
@@ -288,7 +300,7 @@ export function keepsLimits(e: Execution, fact: Fact): boolean {
       }
       return true
     },
-    '93:1',
+    '96:1',
   )
 }
 
@@ -317,7 +329,7 @@ export function keepsLocation(e: Execution, fact: Fact): boolean {
         const capacity = fact.value._1
         return sum(
           e.final.items.filter(c2 => c2.node === node4).map(c2 => limitOf(e, c2.name, '#utilization:cpu', 0)),
-          '112:5',
+          '115:5',
         ) <=
           capacity
       }
@@ -331,7 +343,7 @@ export function keepsLocation(e: Execution, fact: Fact): boolean {
         return true
       }
     },
-    '107:1',
+    '110:1',
   )
 }
 
@@ -362,8 +374,8 @@ export function keepsColocation(e: Execution, fact: Fact): boolean {
             e,
             With$({
               kind: 'With',
-              dependent: itemAt(members, i, '124:68'),
-              primary: itemAt(members, int(i - 1, '124:88'), '124:80'),
+              dependent: itemAt(members, i, '127:68'),
+              primary: itemAt(members, int(i - 1, '127:88'), '127:80'),
               score: infinity,
             }),
           )
@@ -371,7 +383,7 @@ export function keepsColocation(e: Execution, fact: Fact): boolean {
       }
       return true
     },
-    '117:1',
+    '120:1',
   )
 }
 
@@ -389,7 +401,7 @@ export function keepsOrder(e: Execution, fact: Fact): boolean {
   if (fact.kind === 'GroupOf') {
     const { members } = fact
     return drop(indices(members), 1).items.every(
-      i => isOrdered(e, itemAt(members, int(i - 1, '132:86'), '132:78'), 0, itemAt(members, i, '132:97'))
+      i => isOrdered(e, itemAt(members, int(i - 1, '135:86'), '135:78'), 0, itemAt(members, i, '135:97'))
     )
   }
   {
@@ -431,7 +443,7 @@ export function keepsFencing(e: Execution, fact: Fact): boolean {
         return true
       }
     },
-    '146:1',
+    '149:1',
   )
 }
 

@@ -20,6 +20,14 @@ import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../..
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
 import { cibOf } from '../../policy/models/cibs.ts'
+import {
+  isAvailable,
+  isMonitored,
+  isNotified,
+  isProbedFirst,
+  isRecovered,
+  migratesInOrder,
+} from '../../policy/models/duties.ts'
 import { type Fact, FactShape, type Setting } from '../../policy/models/facts.ts'
 import { type PlannedAction, planOf } from '../../policy/models/plans.ts'
 import {
@@ -165,12 +173,12 @@ function onChooseFacts(x: CibChooserWork): void {
     1,
     $oneOf(
       toSet(
-        new List<List<Fact>>(itemAt(config.shape, state.chosen, '31:46').items.map(more => concat(state.facts, more))),
+        new List<List<Fact>>(itemAt(config.shape, state.chosen, '32:46').items.map(more => concat(state.facts, more))),
       ),
-      '31:14',
+      '32:14',
     ),
   )
-  state.chosen = x.wrote(2, int(state.chosen + 1, '32:15'))
+  state.chosen = x.wrote(2, int(state.chosen + 1, '33:15'))
   if (!x.asked(3, state.chosen === size(config.shape))) return x.refuse(3) // there are further choices
   const plan = planOf(schedule(cibOf(state.facts)))
   const e = executed(state.facts, plan)
@@ -185,6 +193,12 @@ function onChooseFacts(x: CibChooserWork): void {
       ['cause', fencedNodes(e).items.every(node => state.facts.items.some(f6 => justifiesFencing(e, f6, node)))],
       ['ticket', state.facts.items.every(f7 => keepsTicket(e, f7))],
       ['loss', state.facts.items.every(f8 => keepsLossPolicy(e, f8))],
+      ['monitors', state.facts.items.every(f9 => isMonitored(e, f9))],
+      ['probes', state.facts.items.every(f10 => isProbedFirst(e, f10))],
+      ['recovery', state.facts.items.every(f11 => isRecovered(e, f11))],
+      ['migration', migratesInOrder(e, 'a')],
+      ['notices', state.facts.items.every(f12 => isNotified(e, f12))],
+      ['available', state.facts.items.every(f13 => isAvailable(e, f13))],
       [
         'rest',
         planOf(schedule(cibOf(factsAfter(e)))).keys.every(
@@ -212,12 +226,12 @@ const settings: Settings<CibChooserConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 30, column: 10, text: 'chosen < size(config.shape)', reason: 'the CIB is complete' },
-  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'facts := oneOf([facts + more for more in config.shape[chosen]])', field: 'facts' },
-  /* 2 */ { kind: 'assign', file, line: 32, column: 5, text: 'chosen := chosen + 1', field: 'chosen' },
-  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'chosen == size(config.shape)', reason: 'there are further choices' },
-  /* 4 */ { kind: 'assign', file, line: 49, column: 5, text: 'broken := { rule for rule, holds in kept where not holds }', field: 'broken' },
-  /* 5 */ { kind: 'assign', file, line: 50, column: 5, text: 'activates := activations(e) != {}', field: 'activates' },
+  /* 0 */ { kind: 'when', file, line: 31, column: 10, text: 'chosen < size(config.shape)', reason: 'the CIB is complete' },
+  /* 1 */ { kind: 'assign', file, line: 32, column: 5, text: 'facts := oneOf([facts + more for more in config.shape[chosen]])', field: 'facts' },
+  /* 2 */ { kind: 'assign', file, line: 33, column: 5, text: 'chosen := chosen + 1', field: 'chosen' },
+  /* 3 */ { kind: 'when', file, line: 34, column: 10, text: 'chosen == size(config.shape)', reason: 'there are further choices' },
+  /* 4 */ { kind: 'assign', file, line: 56, column: 5, text: 'broken := { rule for rule, holds in kept where not holds }', field: 'broken' },
+  /* 5 */ { kind: 'assign', file, line: 57, column: 5, text: 'activates := activations(e) != {}', field: 'activates' },
 ]
 
 const rules: Rules<CibChooserConfig, CibChooserState> = {
@@ -250,7 +264,7 @@ export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   sends: [],
   emits: [],
   sites,
-  choosesAt: 'spec/policy/models/small-cibs.mu:31',
+  choosesAt: 'spec/policy/models/small-cibs.mu:32',
   rules,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

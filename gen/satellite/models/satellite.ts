@@ -281,7 +281,7 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '49:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '50:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([peer]),
   )
@@ -319,20 +319,20 @@ function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   // the sender is no longer on that ring
   if (!x.asked(
     10,
-    has(state.rings, peer) && (same(valueAt(state.rings, peer, '81:29'), ring) || config.carriesOver),
+    has(state.rings, peer) && (same(valueAt(state.rings, peer, '82:29'), ring) || config.carriesOver),
   )) return x.refuse(10)
   x.send(
     Ordered$({ kind: 'Ordered', load, from: peer }),
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '82:72'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '83:72'))).map(([n, r]) => n),
     ),
   )
 }
 
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(0, int(state.highest + 1, '71:16'))
-  const ring = Ring$({ rep: min(view, '72:26'), seq: state.highest })
+  state.highest = x.wrote(0, int(state.highest + 1, '72:16'))
+  const ring = Ring$({ rep: min(view, '73:26'), seq: state.highest })
   for (const n of view.items) {
     const along = union(
       only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
@@ -359,17 +359,17 @@ const settingsOfOrder: Settings<OrderConfig> = {
 }
 
 const sitesOfOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 71, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 1 */ { kind: 'assign', file, line: 77, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 2 */ { kind: 'when', file, line: 48, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
-  /* 3 */ { kind: 'assign', file, line: 50, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 4 */ { kind: 'if', file, line: 51, column: 8, text: 'others != {}' },
-  /* 5 */ { kind: 'when', file, line: 54, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
-  /* 6 */ { kind: 'when', file, line: 60, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
-  /* 7 */ { kind: 'assign', file, line: 65, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 8 */ { kind: 'if', file, line: 66, column: 8, text: 'config.forgets' },
-  /* 9 */ { kind: 'assign', file, line: 66, column: 25, text: 'highest := 0', field: 'highest' },
-  /* 10 */ { kind: 'when', file, line: 81, column: 10, text: 'peer in rings and (rings[peer] == ring or config.carriesOver)', reason: 'the sender is no longer on that ring' },
+  /* 0 */ { kind: 'assign', file, line: 72, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 78, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 49, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 3 */ { kind: 'assign', file, line: 51, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 4 */ { kind: 'if', file, line: 52, column: 8, text: 'others != {}' },
+  /* 5 */ { kind: 'when', file, line: 55, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
+  /* 6 */ { kind: 'when', file, line: 61, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
+  /* 7 */ { kind: 'assign', file, line: 66, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 8 */ { kind: 'if', file, line: 67, column: 8, text: 'config.forgets' },
+  /* 9 */ { kind: 'assign', file, line: 67, column: 25, text: 'highest := 0', field: 'highest' },
+  /* 10 */ { kind: 'when', file, line: 82, column: 10, text: 'peer in rings and (rings[peer] == ring or config.carriesOver)', reason: 'the sender is no longer on that ring' },
 ]
 
 const rulesOfOrder: Rules<OrderConfig, OrderState> = {
@@ -382,7 +382,10 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
   draft: (before, write) => produce<OrderState, Open<OrderState>>(before, write),
 }
 
-/** The sequencer, which forms the rings and orders their messages. */
+/**
+ * The sequencer, which forms the rings and orders their messages. Unlike the ring's contract (cluster/models/abstract-ring), it delivers
+ * nothing in a transitional configuration, and its quorum changes only with the ring.
+ */
 export const Order: Machine<OrderConfig, OrderState, {
   hears: Lost | IsolateParent | Reunite,
   emits: never,
@@ -508,7 +511,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '131:17') - 1, '131:17'),
+    expected: int(int(2 * config.quorum, '132:17') - 1, '132:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
@@ -545,11 +548,11 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 107, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'started := config.rejoins', field: 'started' },
-  /* 2 */ { kind: 'assign', file, line: 121, column: 5, text: 'current := ring', field: 'current' },
-  /* 3 */ { kind: 'if', file, line: 124, column: 8, text: 'self in config.stragglers' },
-  /* 4 */ { kind: 'if', file, line: 134, column: 8, text: 'self in config.stragglers' },
+  /* 0 */ { kind: 'if', file, line: 108, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 109, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 122, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 125, column: 8, text: 'self in config.stragglers' },
+  /* 4 */ { kind: 'if', file, line: 135, column: 8, text: 'self in config.stragglers' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -633,7 +636,7 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
 
 function onSendNote(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '150:13'))
+  state.said = x.wrote(0, int(state.said + 1, '151:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -644,7 +647,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 150, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 151, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -752,12 +755,12 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 169, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
-  /* 1 */ { kind: 'assign', file, line: 170, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 173, column: 21, text: 'comesLater(get(reached, node), sequence)' },
-  /* 3 */ { kind: 'assign', file, line: 174, column: 5, text: 'reached[node] := sequence', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 176, column: 22, text: 'reached := reached - { node }', field: 'reached' },
-  /* 5 */ { kind: 'assign', file, line: 177, column: 27, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 170, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
+  /* 1 */ { kind: 'assign', file, line: 171, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 174, column: 21, text: 'comesLater(get(reached, node), sequence)' },
+  /* 3 */ { kind: 'assign', file, line: 175, column: 5, text: 'reached[node] := sequence', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 177, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 5 */ { kind: 'assign', file, line: 178, column: 27, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -858,9 +861,9 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 186, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 188, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 2 */ { kind: 'assign', file, line: 189, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 187, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 189, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 2 */ { kind: 'assign', file, line: 190, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -993,18 +996,18 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 211, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 213, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 214, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 217, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 219, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 219, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'when', file, line: 222, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
-  /* 7 */ { kind: 'assert', file, line: 225, column: 18, text: 'now not in toSet(mine)' },
-  /* 8 */ { kind: 'assert', file, line: 227, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 9 */ { kind: 'assert', file, line: 230, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 10 */ { kind: 'assign', file, line: 231, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 11 */ { kind: 'assign', file, line: 232, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 212, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 214, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 215, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 218, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 220, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 220, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 223, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 226, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 228, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 231, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 232, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 233, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1088,7 +1091,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 246, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 247, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {

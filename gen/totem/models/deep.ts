@@ -78,7 +78,7 @@ function react(name: string): Reaction<FreeTalkerWork> {
 
 function onSay(x: FreeTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '16:13'))
+  state.said = x.wrote(0, int(state.said + 1, '17:13'))
   x.emit(Send$({
     kind: 'Send',
     body: Plain$({ kind: 'Plain', payload: Note$({ kind: 'Note', id: state.said }) }),
@@ -97,7 +97,7 @@ const settings: Settings<FreeTalkerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 16, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 17, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rules: Rules<FreeTalkerConfig, FreeTalkerState> = {

@@ -36,6 +36,7 @@ import { type ExpectedVotesChanged, ExpectedVotesChangedShape } from '../../vote
 /**
  * Votequorum when a process is killed at any point of a step. A sequencer, which never fails, replaces Totem: it forms a ring of the
  * nodes that are connected to it, and orders their multicasts. Unlike with `views`, each delivery is a step of its own.
+ * It omits partitions and transitional configurations, which the ring's contract has.
  */
 
 const file = 'spec/votequorum/models/kills.mu'
@@ -147,7 +148,7 @@ function onVoterSends(x: VoteSequencerWork, { payload }: VoterSends, peer: NodeI
 function form(x: VoteSequencerWork, members: SortedSet<NodeId>): void {
   const { self, state } = x
   state.joined = x.wrote(0, members)
-  state.seq = x.wrote(1, int(state.seq + 1, '25:12'))
+  state.seq = x.wrote(1, int(state.seq + 1, '26:12'))
   x.send(VoterRing$({ kind: 'VoterRing', ring: Ring$({ rep: self, seq: state.seq }), members }), members)
 }
 
@@ -158,8 +159,8 @@ const settingsOfVoteSequencer: Settings<VoteSequencerConfig> = {
 }
 
 const sitesOfVoteSequencer: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 24, column: 5, text: 'joined := members', field: 'joined' },
-  /* 1 */ { kind: 'assign', file, line: 25, column: 5, text: 'seq := seq + 1', field: 'seq' },
+  /* 0 */ { kind: 'assign', file, line: 25, column: 5, text: 'joined := members', field: 'joined' },
+  /* 1 */ { kind: 'assign', file, line: 26, column: 5, text: 'seq := seq + 1', field: 'seq' },
 ]
 
 const rulesOfVoteSequencer: Rules<VoteSequencerConfig, VoteSequencerState> = {
@@ -267,8 +268,8 @@ const settingsOfVoterPort: Settings<VoterPortConfig> = {
 }
 
 const sitesOfVoterPort: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 40, column: 5, text: 'onRing := true', field: 'onRing' },
-  /* 1 */ { kind: 'when', file, line: 45, column: 10, text: 'onRing', reason: 'the message was sent to the previous incarnation' },
+  /* 0 */ { kind: 'assign', file, line: 41, column: 5, text: 'onRing := true', field: 'onRing' },
+  /* 1 */ { kind: 'when', file, line: 46, column: 10, text: 'onRing', reason: 'the message was sent to the previous incarnation' },
 ]
 
 const rulesOfVoterPort: Rules<VoterPortConfig, VoterPortState> = {
@@ -353,7 +354,7 @@ const settingsOfTrackedVotes: Settings<TrackedVotesConfig> = {
 }
 
 const sitesOfTrackedVotes: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 47, text: 'most[node] := max(expected, get(most, node) ?? 0)', field: 'most' },
+  /* 0 */ { kind: 'assign', file, line: 59, column: 47, text: 'most[node] := max(expected, get(most, node) ?? 0)', field: 'most' },
 ]
 
 const rulesOfTrackedVotes: Rules<TrackedVotesConfig, TrackedVotesState> = {

@@ -4,13 +4,17 @@
 ///
 /// A member receives a new ring in two steps. `Formed` brings the transitional and the regular configuration, with the old quorum. Once
 /// every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered after that.
+///
+/// With `general`, `tellsCompanions` and `splitsRounds`, these two machines are the contracts of the ring, of quorum and of fence devices.
+/// They omit one thing: every member installs every ring that it is in, whereas in Totem the next change may interrupt that.
 
-use totem/types: Ring, SyncDone, Regular, RenewRing, Transitional
+use totem/types: Ring, Multicast, SyncDone, Regular, RenewRing, Transitional
 use votequorum/messages: QuorumChanged
 use cluster/properties: PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/disruptions: ContactLost
 use cluster/controller: ReadyToExit
 use cluster/messages: ControllerMessage, Announce, Announced
+use cluster/stacks: read
 use cluster/fence-levels: Device, Level, Topology
 use cluster/fencer: QueryTopology, TopologyResult, CallFenceAgent, FenceAgentResult
 
@@ -19,7 +23,8 @@ type OrderedMessage as "Said" = { msg as "word": ControllerMessage, from: Node }
 message Carry(msg as "word": ControllerMessage)
 /// With `transitional`, the messages are delivered in the transitional configuration.
 message Ordered(words: list<OrderedMessage>, transitional: bool = false)
-message Formed(ring: Ring, members: set<Node>)
+/// `along`: the members that come from the receiver's ring, if the room tells them.
+message Formed(ring: Ring, members: set<Node>, along: set<Node> = {})
 message Ready(ring: Ring)
 message Synced(members: set<Node>)
 message Here
@@ -42,6 +47,8 @@ signal DaemonExited as "Dark"
 /// `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
 /// `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
 signal Part(alone: Node)
+/// These nodes are cut off together.
+signal Divide(side: set<Node>)
 signal Tear(alone: Node)
 signal Straddle(alone: Node)
 signal Overhear(alone: Node)
@@ -53,6 +60,10 @@ signal Unplug(node: Node)
 signal KillAll
 /// The daemon of this node is killed.
 signal Kill
+/// The contract of quorum: this node's verdict changes, whatever its members. A device, a reload or an operator can cause that.
+signal Revote
+/// The contract of fence devices: a call fails now. If it `acts`, the device still cuts the power, at any later time.
+signal FailCall(acts: bool)
 
 /// Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
 fn isRound(msg: ControllerMessage): bool =
@@ -71,6 +82,10 @@ machine Room {
     outside: set<Node> = {}
     /// A starting daemon reaches only the ring of this node, if that has one.
     neighbour: Node? = None
+    /// Whether members learn who comes with them. Otherwise each transitional configuration has one node.
+    tellsCompanions: bool = false
+    /// Whether the messages of a round are ordered one by one. Otherwise they arrive together, in the order of their senders.
+    splitsRounds: bool = false
   }
   durable {
     highest: int = 0
@@ -131,6 +146,13 @@ machine Room {
     if peer in keys(rings) { without(peer) }
   }
   on Part(alone) { part(alone) }
+  on Divide(side) {
+    when side subset keys(rings) and side subset peersOf(min(side)) and side != peersOf(min(side))
+      else "these nodes share no ring with others"
+    emit ContactLost(machines: peersOf(min(side)))
+    form(peersOf(min(side)) - side)
+    form(side)
+  }
   on Tear(alone) { torn := { alone } }
   on Straddle(alone) {
     torn := { alone }
@@ -202,7 +224,13 @@ machine Room {
   routine form(view: set<Node>) {
     highest := highest + 1
     let ring = Ring(rep: min(view), seq: highest)
-    send Formed(ring, members: view) to view
+    if config.tellsCompanions {
+      for n in view {
+        send Formed(ring, members: view, along: if n in rings then peersOf(n) & view else {}) to n
+      }
+    } else {
+      send Formed(ring, members: view) to view
+    }
     rings := rings + { n: ring for n in view }
     unready := unready + view
     for n, queue in rounds & view { carried[n] := (get(carried, n) ?? []) + queue }
@@ -254,7 +282,7 @@ machine Room {
     }
   }
   fn due(view: set<Node>): set<Node> {
-    let free = { n for n, queue in rounds & view where not isRound(queue[0]) }
+    let free = { n for n, queue in rounds & view where config.splitsRounds or not isRound(queue[0]) }
     return if free == {} and view subset keys(rounds) then view else free
   }
 }
@@ -279,12 +307,19 @@ machine RoomPort {
     /// `switch` can also unfence a node, which takes time.
     unfences: bool = false
     topology: Topology = Topology(levels: [], devices: devices)
+    /// The stack has `ControllerWords`, quorum may change within a ring, and the topology comes late.
+    general: bool = false
   }
   state {
     welcomed: bool = false
     complete: bool = false
     current: Ring = Ring(rep: self, seq: 0)
+    /// With `general`: the latest verdict on this ring, whether `Revote` has reversed it, and the targets of the calls in flight.
+    ringVerdict: QuorumChanged? = None
+    isRevoted: bool = false
+    fenceCalls: set<Node> = {}
   }
+  timer surveys(node: Node) = 1s
   timer switches(node: Node) = 1s
   timer tells(node: Node) = 1s
 
@@ -297,16 +332,23 @@ machine RoomPort {
     welcomed := true
     emit Booted(boots)
   }
-  on Announce(msg) { send Carry(msg) to config.room }
+  on Announce(msg) {
+    if not config.general { send Carry(msg) to config.room }
+  }
+  on Multicast(payload) {
+    when payload is GroupMcast(_, _, body, _) and config.general else "it is no message of a controller"
+    for msg in read(body) { send Carry(msg) to config.room }
+  }
   on Ordered(words, transitional) {
     when welcomed else "the input is for an earlier incarnation"
     if transitional { emit Transitional(ring: current, members: { self }) }
     for said in words { emit Announced(msg: said.msg, from: said.from) }
   }
-  on Formed(ring, members) {
+  on Formed(ring, members, along) {
     when welcomed else "the input is for an earlier incarnation"
-    emit Transitional(ring: current, members: { self })
+    emit Transitional(ring: current, members: along + { self })
     current := ring
+    ringVerdict := None
     emit Regular(ring, members: members)
     send Ready(ring) to config.room
     if ring.seq == 1 { emit QuorumsIntersect(always: config.quorum > 1) }
@@ -315,19 +357,47 @@ machine RoomPort {
     when welcomed else "the input is for an earlier incarnation"
     let votes = size(members)
     complete := complete or votes >= config.all
-    emit QuorumChanged(
-      quorate: complete and (votes >= config.quorum or exists n in members: Some(n) == config.tieBreaker),
-      members: members,
-      total: votes,
-      quorum: config.quorum,
-      expected: 2 * config.quorum - 1
+    let enough = complete and (votes >= config.quorum or exists n in members: Some(n) == config.tieBreaker)
+    announce(
+      QuorumChanged(
+        quorate: enough != isRevoted,
+        members: members,
+        total: votes,
+        quorum: config.quorum,
+        expected: 2 * config.quorum - 1
+      )
     )
     emit SyncDone(ring: current)
   }
+  on Revote {
+    isRevoted := not isRevoted
+    if ringVerdict is Some(it) { announce(it with { quorate: not it.quorate }) }
+  }
+  routine announce(now: QuorumChanged) {
+    if config.general { ringVerdict := Some(now) }
+    if now.quorate and isRevoted { emit QuorumsIntersect(always: false) }
+    emit QuorumChanged(now.quorate, members: now.members, total: now.total, quorum: now.quorum, expected: now.expected)
+  }
 
-  on QueryTopology(node) { emit TopologyResult(node, topology: config.topology) }
+  on QueryTopology(node) {
+    if config.general {
+      arm surveys(node)
+    } else {
+      emit TopologyResult(node, topology: config.topology)
+    }
+  }
+  on surveys(node) { emit TopologyResult(node, topology: config.topology) }
+  on FailCall(acts) {
+    when fenceCalls != {} else "no call is in flight"
+    let node = min(fenceCalls)
+    fenceCalls := fenceCalls - { node }
+    cancel tells(node)
+    if not acts { cancel switches(node) }
+    emit FenceAgentResult(device: "switch", node: node, done: false)
+  }
   on CallFenceAgent(device, node, action) {
     if device == "switch" and action != "on" and self not in config.unwired {
+      if config.general { fenceCalls := fenceCalls + { node } }
       if config.lagging { arm switches(node) } else { send Switch(node) to config.room }
     } else if device == "switch" and action == "on" and config.unfences {
       arm tells(node)
@@ -342,13 +412,14 @@ machine RoomPort {
   on switches(node) { send Switch(node) to config.room }
   on Switched(node) {
     when welcomed else "the input is for an earlier incarnation"
-    if config.slow {
-      arm tells(node)
-    } else {
-      emit FenceAgentResult(device: "switch", node: node, done: true)
-    }
+    when node in fenceCalls or not config.general else "the call has failed"
+    if config.slow { arm tells(node) } else { succeed(node) }
   }
-  on tells(node) { emit FenceAgentResult(device: "switch", node: node, done: true) }
+  on tells(node) { succeed(node) }
+  routine succeed(node: Node) {
+    fenceCalls := fenceCalls - { node }
+    emit FenceAgentResult(device: "switch", node: node, done: true)
+  }
 
   on KillDaemon { end() }
   on Kill {

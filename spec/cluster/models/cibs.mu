@@ -53,12 +53,14 @@ fn trial(names: list<text>, fencing: bool, watched: list<int>): Cib =
 fn cluster(fencing: bool, watched: list<int>): Cluster =
   Cluster(source: "", cib: trial(["a", "b", "c"], fencing, watched), hosts: { 1: 0, 2: 1, 3: 2 })
 
-/// The fenced cluster with one, two or three nodes.
+const fourHosts: map<Node, int> = { 1: 0, 2: 1, 3: 2, 4: 3 }
+
+/// The fenced cluster with one to four nodes.
 fn sized(count: int): Cluster =
   Cluster(
     source: "",
-    cib: trial(take(["a", "b", "c"], count), true, []),
-    hosts: { n: h for n, h in cluster(true, []).hosts where h < count }
+    cib: trial(take(["a", "b", "c", "d"], count), true, []),
+    hosts: { n: h for n, h in fourHosts where h < count }
   )
 
 fn withOption(given: Cluster, name: text, on: bool): Cluster =

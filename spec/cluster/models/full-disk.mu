@@ -8,7 +8,8 @@ use cluster/models/edits: Writer, Write
 
 signal Fill
 
-/// Stands in for `CibStore` and the runtime's store. When it is full, it has no space for a further edit.
+/// Stands in for `CibStore` and the runtime's store. When it is full, it has no space for a further edit. Unlike the contract
+/// `AnyDisk`, it answers at once.
 machine SmallDisk {
   config {
     fullAtStart: set<Node> = {}

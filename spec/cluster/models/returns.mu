@@ -1,6 +1,5 @@
 /// Nodes that return after their fencing, with what they have stored before it.
 
-use cluster/controller: Controller
 use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/properties: PoweredOn
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, Rooms

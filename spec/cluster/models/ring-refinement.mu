@@ -5,10 +5,11 @@ use totem/evs: Evs
 use totem/totempg: Totempg
 use totem/sync: Sync
 use votequorum/votequorum: Votequorum
-use votequorum/messages: QuorumChanged
+use votequorum/messages: QuorumChanged, Reload
+use votequorum/models/reloads: listing
 use cluster/messages: Announce, Announced
 use cluster/stacks: ControllerWords
-use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Tear, Mend, LoseToken, BootAlone, BootTogether
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Tear, Mend, LoseToken, BootAlone, BootTogether, Revote
 
 signal SendOneMessage as "Utter"
 
@@ -65,6 +66,7 @@ machine Onlooker {
 }
 
 stack OnRoom = RoomPort, Onlooker
+stack OnRoomWithWords = RoomPort, ControllerWords, Onlooker
 stack OnTotem = Evs, Totempg, Sync, Votequorum, ControllerWords, Onlooker
 
 fn whole(n: Onlooker): bool = n.synced.members == { 1, 2 } and not n.syncing
@@ -197,4 +199,32 @@ model TotemBoots of TotemOfTwo {
   within hops: forall n in members: n.myHop <= 10
   refines room: RoomBoots { 1.observed as 1.observed, 2.observed as 2.observed }
   expect holds, distinct 9_446
+}
+
+// ---------------------------------------------------------------- the contracts of the ring and of quorum, as deployed
+
+model RoomRevotes of RoomOfTwo {
+  nodes members: 2 of OnRoomWithWords { RoomPort { room: 3, quorum: 2, general: true } }
+  nodes room { tellsCompanions: true, splitsRounds: true }
+  world {
+    operator Revote at members <= 4
+  }
+}
+/// A member crashes while messages are in flight.
+model TotemDeployed of TotemCrashes {
+  deployed settings
+  refines room: RoomRevotes { 1.observed as 1.observed, 2.observed as 2.observed }
+  expect holds, distinct 5_571
+}
+/// A reload takes the quorum away or gives it back, and a member may crash.
+model TotemRevotes of TotemDeployed {
+  world {
+    operator SendOneMessage at members <= 0
+    operator Reload(settings in {
+      listing({ 1: 1, 2: 1, 3: 2 }),
+      listing({ 1: 1 })
+    }, succeeded in { true }) at { 1 } <= 1
+  }
+  sometimes disagree: (forall n in members: whole(n)) and 1.synced.quorate != 2.synced.quorate
+  expect holds, distinct 5_730
 }

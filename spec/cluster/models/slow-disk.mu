@@ -10,7 +10,7 @@ use cluster/models/edits: Writer, Write
 
 signal EndSave(succeeds: bool)
 
-/// Stands in for `CibStore` and the runtime's saves.
+/// Stands in for `CibStore` and the runtime's saves. Unlike the contract `AnyDisk`, it answers all open questions alike.
 machine LateDisk {
   durable {
     savedCib: Stored? = None

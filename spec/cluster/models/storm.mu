@@ -1,9 +1,12 @@
 /// Models for walks, with more faults and commands than a search can cover.
 
 use cluster/properties: SoundPlans, ActiveOnce, ChangesKept, FencedIsOff
-use cluster/models/abstract-ring: DaemonExited, Part, Tear, LoseToken, Mend, Unplug, Kill
+use cluster/models/abstract-ring: DaemonExited, Part, Tear, LoseToken, Mend, Unplug, Kill, Revote, FailCall
 use cluster/models/cibs: monitoredByRole, promotable, sized
 use cluster/models/combined-faults: ClusterGuarantees
+use cluster/models/contracts/agents: EndCall, TakeEffect, endings
+use cluster/models/contracts/controller: Deployed
+use cluster/models/contracts/disk: AnswerDisk
 use cluster/models/world: Fail, Command, OperatorRequest
 
 model ClusterStorm of ClusterGuarantees {
@@ -29,8 +32,17 @@ model ClusterStorm of ClusterGuarantees {
   monitors ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
 }
 
-/// For steered walks: the same faults at any node, any number of times. `Console` has names for four commands.
+/// For steered walks: the deployed controller with all the freedom of its neighbours, and any number of faults at any node. `Console` has
+/// names for four commands.
 model ClusterDeep of ClusterStorm {
+  nodes members: 3 of Deployed {
+    RoomPort { room: 4, quorum: 2, lagging: true, slow: true, general: true },
+    Controller { initial: monitoredByRole(promotable(sized(3), true)) },
+    Console { base: monitoredByRole(promotable(sized(3), true)) },
+    Trials { instances: 3, prompt: true }
+  }
+  nodes room { tellsCompanions: true, splitsRounds: true }
+  deployed settings
   world {
     timers early <= 100
     operator Kill at members
@@ -40,5 +52,10 @@ model ClusterDeep of ClusterStorm {
     operator LoseToken(node in { 1, 2, 3 }) at room
     operator Fail at members
     operator Command(wish in { Redefine, Restore, Cleanup, Standby, Shutdown, FenceFirst }) at members <= 4
+    operator Revote at members
+    operator FailCall(acts in { true, false }) at members
+    operator AnswerDisk(positive in { true, false }) at members
+    operator TakeEffect at members
+    operator EndCall(ending in endings(), acted in { true, false }) at members
   }
 }

@@ -7,7 +7,7 @@ use votequorum/messages: QuorumChanged
 use cluster/properties: Role, Activated, Deactivated, QuorumsIntersect
 use policy/values: merged, emptyContext, textValue
 use cluster/disruptions: Condition, ConditionChanged, TrueRole
-use cluster/outcomes: Job, AgentResult, Instance
+use cluster/outcomes: Job, AgentResult, Instance, failed
 use cluster/cleanup: CleanupRequest
 use cluster/controller: Controller
 use cluster/messages: Cluster, RunAgent, AgentExited, SubmitRequest, RequestAnswered, Planned, Reconfigured,
@@ -20,6 +20,7 @@ use cluster/remote-messages: RequestState
 use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
 use cluster/replication/commits: CommitStateLoaded, SaveCommitState
 use cluster/revisions: CommitState
+use cluster/models/contracts/agents: EndCall, TakeEffect, isTruthful
 use cluster/models/cibs: cluster, redefined, unmanaged, withOption
 use cluster/models/abstract-ring: Booted, Kill, RoomPort
 
@@ -52,7 +53,7 @@ type OperatorRequest as "Wish" =
   | FenceFirst
 signal Command(wish: OperatorRequest)
 
-/// Stands in for `CibStore`. It can lose its contents, or its last write.
+/// Stands in for `CibStore`. It can lose its contents, or its last write. Unlike the contract `AnyDisk`, it saves with each step.
 machine FragileDisk {
   durable {
     latest: Stored? = None
@@ -222,6 +223,21 @@ machine Trials {
     when doing is Some(_) else "it does nothing"
     fails := true
     finish()
+  }
+  on TakeEffect {
+    when doing is Some(job) and job.task != taskMonitor else "no action is in flight"
+    act(job.task)
+  }
+  on EndCall(ending, acted) {
+    when doing is Some(job) and not (acted and job.task == taskMonitor) else "no such call is in flight"
+    let isActive = if acted then job.task != taskStop else active
+    when isTruthful(job, ending, isActive, if acted then job.task == taskPromote else promoted)
+      else "the contract forbids it"
+    doing := None
+    cancel takes
+    if acted { act(job.task) }
+    if failed(job, ending) { reportCondition(false) }
+    emit AgentExited(job, ending)
   }
   routine finish() {
     when doing is Some(job) else "it was stopped"

@@ -3,7 +3,7 @@
 use policy/models/facts: Fact
 use policy/models/plans: Plan, PlannedAction
 use policy/models/status: clusterNodes
-use policy/ocf: taskPromote, taskStart, taskStop
+use policy/ocf: exitOk, taskMigrateFrom, taskPromote, taskStart, taskStop
 use policy/scores: infinity
 use policy/state: Task, promoted, unknown
 
@@ -17,6 +17,9 @@ fn executed(facts: list<Fact>, plan: Plan): Execution {
   var copies: set<ActiveCopy> = {}
   for fact in facts {
     if fact is Runs(name, node) { copies := copies + { ActiveCopy(name, node, false) } }
+    if fact is Migrated(name, task, code) and task == taskMigrateFrom and code == exitOk {
+      copies := copies + { ActiveCopy(name, "n2", false) }
+    }
     if fact is Leads(name, node) { copies := copies + { ActiveCopy(name, node, true) } }
   }
   var e = Execution(facts: facts, earlier: {}, initial: copies, final: copies)

@@ -2,11 +2,12 @@
 /// the facts of one alternative from every choice. Each action succeeds, and no fault occurs during a transition.
 
 use policy/models/cibs: cibOf
+use policy/models/duties: isAvailable, isMonitored, isNotified, isProbedFirst, isRecovered, migratesInOrder
 use policy/models/facts: Fact
 use policy/models/plans: planOf
 use policy/models/rules: activations, executed, factsAfter, fencedNodes, justifiesFencing, keepsColocation,
   keepsFencing, keepsLimits, keepsLocation, keepsLossPolicy, keepsOrder, keepsTicket
-use policy/ocf: exitError, taskMonitor, taskPromote, taskStart, taskStop
+use policy/ocf: exitError, exitOk, taskMigrateFrom, taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
 use policy/scheduler: schedule
 use policy/scores: infinity
 use policy/state: promoted, unpromoted, unknown
@@ -43,6 +44,12 @@ machine CibChooser {
       "cause": forall node in fencedNodes(e): exists f in facts: justifiesFencing(e, f, node),
       "ticket": forall f in facts: keepsTicket(e, f),
       "loss": forall f in facts: keepsLossPolicy(e, f),
+      "monitors": forall f in facts: isMonitored(e, f),
+      "probes": forall f in facts: isProbedFirst(e, f),
+      "recovery": forall f in facts: isRecovered(e, f),
+      "migration": migratesInOrder(e, "a"),
+      "notices": forall f in facts: isNotified(e, f),
+      "available": forall f in facts: isAvailable(e, f),
       "rest": forall a, _ in planOf(schedule(cibOf(factsAfter(e)))):
         a is Pseudo(_, _) or a is OnNode(LoadStopped, _) or a is Notice(_, _, _, "")
     }
@@ -88,6 +95,12 @@ model PolicyRules {
   always fencingHasCause: "cause" not in 1.broken
   always noStartWithoutTicket: "ticket" not in 1.broken
   always lossPolicyApplies: "loss" not in 1.broken
+  always monitorsFollow: "monitors" not in 1.broken
+  always probesFirst: "probes" not in 1.broken
+  always failuresRecovered: "recovery" not in 1.broken
+  always migrationInOrder: "migration" not in 1.broken
+  always notifiedAround: "notices" not in 1.broken
+  always runsIfAllowed: "available" not in 1.broken
   /// The next transition has only pseudo-actions.
   always nothingAfterwards: "rest" not in 1.broken
   sometimes activates: 1.activates
@@ -147,6 +160,18 @@ model PolicyClones of PolicyRules {
     ]
   }
   expect holds, distinct 1_151
+}
+
+/// The smallest part of that shape which shows the mutants of `policy/mutants/rules`.
+model PolicyDependent of PolicyRules {
+  nodes {
+    shape: [
+      [[CloneOf("c", "a"), Primitives(["d"]), sticky, With("d", "c", infinity), Before("c", "d")]],
+      [[], [Runs("a", "n2"), Runs("d", "n2")]],
+      [[Prefers("c", "n2", -infinity)], [NodeLost("n2")]]
+    ]
+  }
+  expect holds, distinct 8
 }
 
 /// A promotable clone in any roles, and a primitive that may depend on its promoted role.
@@ -210,6 +235,54 @@ model PolicyCapacity of PolicyRules {
     ]
   }
   expect holds, distinct 608
+}
+
+/// A primitive that may migrate has any history, and a second one depends on it.
+model PolicyHistories of PolicyRules {
+  nodes {
+    shape: [
+      [[Primitives(["a", "b"]), Monitored("a", 10, unknown), sticky]],
+      [
+        [Unprobed("a", "n1")],
+        [Unprobed("a", "n2")],
+        [Exited("a", "n1", taskStart, 0, exitError)],
+        [Runs("a", "n1")],
+        [Runs("a", "n1"), Changed("a", 0, Restarting)],
+        [Runs("a", "n1"), Changed("a", 0, Reloadable)],
+        [Runs("a", "n1"), AgentChanged("a")],
+        [Runs("a", "n1"), Migrated("a", taskMigrateTo, exitError)],
+        [Runs("a", "n1"), Migrated("a", taskMigrateTo, exitOk), Migrated("a", taskMigrateFrom, exitError)],
+        [Runs("a", "n1"), Migrated("a", taskMigrateTo, exitOk), Migrated("a", taskMigrateFrom, exitOk)]
+      ],
+      perhaps([Meta("a", "allow-migrate", Yes)]),
+      perhaps([Prefers("a", "n2", 100)]),
+      [[], [Runs("b", "n1"), Before("a", "b")], [With("b", "a", infinity)]],
+      perhaps([NodeAttribute("n1", "standby", Yes)])
+    ]
+  }
+  /// The facts after a transition would still have the unfinished history.
+  always nothingAfterwards: true
+  expect holds, distinct 432
+}
+
+/// A promotable clone with notifications, in any roles.
+model PolicyNotifications of PolicyRules {
+  nodes {
+    shape: [
+      [promotable() + [Meta("m", "notify", Yes), sticky]],
+      anyRole("n1"),
+      anyRole("n2"),
+      perhaps(
+        [
+          PrefersAs("m", promoted, "n2", -infinity),
+          Prefers("m", "n1", -infinity),
+          Meta("m", "ordered", Yes),
+          NodeLost("n2")
+        ]
+      )
+    ]
+  }
+  expect holds, distinct 59
 }
 
 /// Assignment ignores orderings, as in Pacemaker. A dependent that takes the capacity of its primary is stopped, and only the next

@@ -26,7 +26,8 @@ signal SendNote as "Speak"
 /// The partitions merge into one ring.
 signal Reunite
 
-/// The sequencer, which forms the rings and orders their messages.
+/// The sequencer, which forms the rings and orders their messages. Unlike the ring's contract (cluster/models/abstract-ring), it delivers
+/// nothing in a transitional configuration, and its quorum changes only with the ring.
 machine Order {
   config {
     all: set<Node>

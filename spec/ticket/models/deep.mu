@@ -5,7 +5,8 @@ use ticket/models/late-messages: LateStorm
 
 /// Two sites and an arbitrator, with any delay, drifting clocks, and any number of faults and commands.
 model TicketDeep of LateStorm {
-  nodes 3 { Ticket { arbitrators: { 3 }, drift: 10, inquires: true } }
+  nodes 3 { Ticket { arbitrators: { 3 }, drift: 10 } }
+  deployed settings
   world {
     links datagram, lossy, duplicating <= 100
     clocks timed, tick 1s, drift 1 in 10

@@ -100,6 +100,16 @@ model TicketDelayedLossy of TicketDelayed {
   expect holds, distinct 49_527
 }
 
+/// The two largest searches above, with the deployed settings.
+model LeaseDeployed of LeaseAllFaults {
+  deployed settings
+  expect holds, distinct 723_802
+}
+model TicketDeployed of TicketDelayedLossy {
+  deployed settings
+  expect holds, distinct 49_527
+}
+
 /// For walks: three members with all faults and commands, and without a bound.
 model TicketStorm {
   nodes 3 of GrantedOnce {

@@ -10,6 +10,7 @@ signal SeekLease
 message AskPromise(version: int)
 message GivePromise(version: int)
 
+/// Unlike the contract `AnyLease`, it never expires or forgets a promise. Its models have more members, and races between messages.
 machine BareLease {
   durable {
     boundTo: Node? = None

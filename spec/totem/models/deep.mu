@@ -5,6 +5,7 @@ use totem/evs: Evs
 use totem/models/ring-rules: RingRules, withinVisit
 use totem/models/evs: RingIds
 use totem/models/evs-order: ExtendedSynchrony, Say
+use totem/models/lag: Flush, ReservationDisk
 use totem/models/simulated: Companions
 
 /// A service that multicasts on any ring, also in a partition.
@@ -19,19 +20,21 @@ machine FreeTalker {
   on Installed(ring) { emit SyncDone(ring) }
 }
 
-stack TalkingFreely = Evs, FreeTalker
+stack TalkingFreely = Evs, FreeTalker, ReservationDisk
 
 /// Three members, with any delay and any number of faults. Any timer may fire at any time.
 model TotemDeep of RingRules {
   nodes 3 of TalkingFreely {
     Evs { peers: nodes, seqnoUnchanged: 1, missCount: 1, failToReceive: 6, maxMessages: 2, window: 4 }
   }
+  deployed settings
   world {
     links datagram, lossy, duplicating <= 100
     partitions
     cuts
     kills
     operator Say at any node
+    operator Flush at any node
   }
   monitors RingIds, ExtendedSynchrony, Companions
   always withinVisit: forall n in alive: withinVisit(n)

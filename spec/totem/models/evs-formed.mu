@@ -124,6 +124,16 @@ model Formed3Lossy of FormedIdle {
   within hops: forall n in nodes: n.myHop <= 16
   expect holds, distinct 372_640
 }
+/// Two messages overtake each other, or one of them or the token is lost.
+model OrderDeployed of Formed3Lossy {
+  deployed settings
+  world {
+    operator Say at { 1, 2 } <= 2
+  }
+  within hops: forall n in nodes: n.myHop <= 12
+  sometimes heard: exists n in nodes: n.Evs.delivered == 2
+  expect holds, distinct 285_095
+}
 /// A timer fires early, so a healthy ring is abandoned. The search stops where the next ring id is created.
 model Formed3Late of FormedIdle {
   world {

@@ -5,9 +5,10 @@
 /// or would reach `fewRings`.
 
 use totem/evs: Evs
+use totem/saves: AwaitSave, SaveEnded
 use totem/models/ring-rules: RingRules, ringToken
 use totem/models/evs: RingIds
-use totem/models/evs-order: ExtendedSynchrony, Say, Talking
+use totem/models/evs-order: ExtendedSynchrony, Say, Talker, Talking
 
 /// Whether a node is in a ring of exactly these nodes, has nothing to send, and has delivered all that any of them has.
 fn atRest(n: Evs, reached: list<Evs>): bool =
@@ -95,4 +96,48 @@ model Reforms2Killed of Forms2 {
   begins formed: forall n in nodes: n.together
   sometimes rejoined: forall n in nodes: n.up and n.together and n.stored > 5
   expect holds, distinct 59_149
+}
+
+/// A disk whose saves take longer than a join.
+machine TimedDisk {
+  timer saves(number: int) = 2s
+  on AwaitSave(number) { arm saves(number) }
+  on saves(number) { emit SaveEnded(owner: "Evs", number, stored: true) }
+}
+
+stack TalkingAndSaving = Evs, Talker, TimedDisk
+
+/// The same with the deployed settings, with which a restart skips the reserved numbers.
+model ReformsDeployed of Reforms2Killed {
+  nodes 2 of TalkingAndSaving {
+    Evs {
+      peers: nodes,
+      seqnoUnchanged: 0,
+      missCount: 1,
+      hold: 1s,
+      merge: 1s,
+      join: 1s,
+      tokenRetransmit: 2s,
+      token: 5s,
+      consensus: 8s
+    },
+    Talker { all: nodes }
+  }
+  deployed settings
+  always fewRings: forall n in nodes: n.highestRingSeq <= 170
+  expect holds, distinct 73_805
+}
+
+/// A message or a token is lost on a formed ring, which repairs that by itself.
+model RepairsLoss of ReformsDeployed {
+  nodes { Evs { token: 9s } }
+  world {
+    links fifo, lossy <= 1, delay 0s .. 0s
+    kills <= 0
+    operator Say at any node <= 1
+  }
+  always ringStays: forall n in nodes: n.Evs.phase == Operational
+  sometimes rejoined: true
+  sometimes heard: forall n in nodes: n.Evs.delivered == 1
+  expect holds, distinct 8_831
 }

@@ -5,11 +5,16 @@ use votequorum/messages: CancelWaitForAll, Reload, SetExpectedVotes, ShutDown
 use votequorum/properties: QuorumOfItsRing
 use votequorum/models/conf: Uniqueness, Formed
 use votequorum/models/invariants: Continuity, membersOf, votesHere, expectedBy
+use votequorum/models/contracts/quorum: QuorumContract
+use votequorum/models/options: Advised
 use votequorum/models/reloads: listing
 
 /// Five nodes with wait_for_all, which split, crash and leave any number of times. Operators add a sixth vote and remove it again.
 model QuorumDeep of Uniqueness {
-  nodes 5 { waitForAll: Some(true), expectedVotesTracking: true }
+  nodes 5 of Advised {
+    Votequorum { votes: { n: 1 for n in nodes }, waitForAll: Some(true), expectedVotesTracking: true }
+  }
+  deployed settings
   world {
     partitions
     crashes
@@ -23,7 +28,7 @@ model QuorumDeep of Uniqueness {
       listing({ n: 1 for n in nodes + { 6 } })
     }, succeeded in { true, false }) at any node
   }
-  monitors Formed, Continuity, QuorumOfItsRing
+  monitors Formed, Continuity, QuorumOfItsRing, QuorumContract
   always quiet: no n in alive: n.waiting and n.quorate
   always enough: forall n in alive: n.quorate implies n.quorum <= votesHere(n)
   always covers: forall n in alive: votesHere(n) <= expectedBy(n)

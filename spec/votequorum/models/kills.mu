@@ -1,5 +1,6 @@
 /// Votequorum when a process is killed at any point of a step. A sequencer, which never fails, replaces Totem: it forms a ring of the
 /// nodes that are connected to it, and orders their multicasts. Unlike with `views`, each delivery is a step of its own.
+/// It omits partitions and transitional configurations, which the ring's contract has.
 
 use totem/types: Ring, Payload, Regular, Multicast, Deliver
 use votequorum/votequorum: Votequorum

@@ -20,11 +20,11 @@ const queueMs = 10_000
 /** `savedFirst` and `sent`, with the rules of `saves.ts`. A daemon's messages leave before the next step, unless they wait for a save. */
 export function outputRules(
   stack: Stack,
-  { model, saves: order }: Header,
+  { model, saves: order, resumes }: Header,
   now: Readonly<Moment>,
   tally: Tally,
 ): RuleChecker {
-  const saves = saveRules(stack, order !== undefined, tally)
+  const saves = saveRules(stack, order !== undefined, tally, !resumes)
   const queued = model !== undefined
   /** Until then, observed messages may belong to a step before the trace. */
   let hasBegun = false

@@ -13,9 +13,10 @@ export const rules = {
   timeLeft: 'A step does not read more remaining time than a timer can have.',
   saved: 'A step that changes durable state saves exactly that state.',
   synced: 'Each write of a save is synced, and so is the folder after a rename.',
-  savedFirst: 'The save ends before a message or an agent that depends on it.',
+  savedFirst: 'The save ends before a message or an agent that depends on it, and its answers come in order.',
   sent: 'The transport gets the messages of each step, in order, and no others.',
-  received: 'A received message was sent. Over an ordered link it arrives once, and in order.',
+  received:
+    'A received message was sent. Over an ordered link it arrives once, and in order; to or from a satellite also without a gap.',
   agentCalled: 'An agent runs only for a call of the spec, with its action and its resource or target.',
   agentInput: 'An agent gets the parameters and the plug that the CIB has for it.',
   agentDelay: 'An agent starts after its configured delay.',

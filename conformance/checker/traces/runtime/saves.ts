@@ -16,11 +16,13 @@ export interface SaveRules extends RuleChecker {
 }
 
 /** `saved` and `synced`, and `savedFirst` for the saves that machines wait for. */
-export function saveRules(stack: Stack, inBackground: boolean, tally: Tally): SaveRules {
+export function saveRules(stack: Stack, inBackground: boolean, tally: Tally, isFromStart = false): SaveRules {
   const sameDurable = durableComparator(stack)
   const changedIn = new Map<string, number>()
   /** For each question about a save, the versions that its answers vouch for. */
   const awaited = new Map<string, number[]>()
+  /** By owner, the numbers of the open `AwaitSave`s, oldest first. */
+  const open = new Map<string, number[]>()
   /** The state after the latest step. Without it, observations belong to a step before the trace. */
   let state: NodeState | undefined
   let [version, savedVersion] = [-1, -1]
@@ -50,6 +52,9 @@ export function saveRules(stack: Stack, inBackground: boolean, tally: Tally): Sa
 
   function answered(signal: Named): Fault | undefined {
     if (signal.kind !== 'SaveEnded' && signal.kind !== 'StoredChecked') return undefined
+    const { owner, number } = signal as Partial<SaveEnded>
+    if (owner !== undefined && open.get(owner)?.shift() !== number && isFromStart && inBackground)
+      return { rule: 'savedFirst', why: `SaveEnded does not answer the oldest open question of ${owner}` }
     const versions = awaited.get(subjectOf(signal))
     const needed = versions?.shift() ?? -1
     if (versions?.length === 0) awaited.delete(subjectOf(signal))
@@ -66,6 +71,8 @@ export function saveRules(stack: Stack, inBackground: boolean, tally: Tally): Sa
       version = index
       for (const name of changedMachines(stack, before, state)) changedIn.set(name, index)
     }
+    for (const { owner, number } of signals.filter((one): one is AwaitSave => one.kind === 'AwaitSave'))
+      if (inBackground) open.set(owner, [...(open.get(owner) ?? []), number])
     for (const signal of inBackground && !isUnknown ? signals : []) {
       if (signal.kind !== 'AwaitSave' && signal.kind !== 'CheckStored') continue
       const { owner = 'CibStore' } = signal as Partial<AwaitSave>

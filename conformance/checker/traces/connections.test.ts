@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { Connections } from './connections.ts'
+
+const stack = name => ({ machines: [{ name, receives: [{ name: 'Hello' }, { name: 'Data' }] }] })
+
+/** Parent 1 connects to satellite 2, and sends these messages. Returns the verdict on each arrival. */
+function arrivals(sent, received) {
+  const connections = new Connections()
+  const send = one => connections.send(1, 2, stack('Satellite'), { kind: typeof one === 'number' ? 'Data' : one }, one)
+  for (const one of ['Hello', ...sent]) send(one)
+  return received.map(one => (typeof one === 'number' ? connections.receive(1, 2, one) : (send(one) ?? true)))
+}
+
+test('a connection may lose its first and its last messages, and those that its receiver does not know', () => {
+  expect(arrivals([1, 2, 'Enquiry', 3, 4], [2, 3])).toEqual([true, true])
+  expect(arrivals([1, 2, 3], [1, 'Hello', 3])).toEqual([true, true, true])
+})
+
+test.each([
+  ['a gap', [1, 3]],
+  ['a duplicate', [1, 1]],
+  ['an overtaken message', [2, 1]],
+])('%s breaks the contract', (_, received) => {
+  expect(arrivals([1, 2, 3], received)).toEqual([true, false])
+})

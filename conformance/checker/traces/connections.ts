@@ -1,0 +1,56 @@
+/*
+ * The contract of the connections between parents and satellites (spec/satellite/models/contracts/connections.mu): from a `Hello` on,
+ * messages arrive once, in order and without a gap. A connection is followed only while both ends are recorded without a break.
+ */
+import type { Named, NodeId } from '../../../src/core/machine.ts'
+import type { Stack } from '../../../src/core/stack.ts'
+
+/** One direction of a connection. */
+interface Flow {
+  /** The hashes of the messages that have not arrived. */
+  readonly sent: number[]
+  /** A message has arrived since the `Hello`. Those before it may have met no connection. */
+  isWhole: boolean
+}
+
+/** A flow whose receiver has fallen this far behind is given up, which bounds the memory. */
+const mostInFlight = 100_000
+
+const hasMachine = ({ machines }: Stack, name: string): boolean => machines.some(one => one.name === name)
+const keyOf = (from: NodeId, to: NodeId): string => `${from} ${to}`
+
+export class Connections {
+  readonly #flows = new Map<string, Flow>()
+
+  /** `receiver` is the stack of the node `to`, if the same release records it now. */
+  send(from: NodeId, to: NodeId, receiver: Stack | undefined, message: Named, hash: number): void {
+    if (receiver && message.kind === 'Hello' && hasMachine(receiver, 'Satellite')) {
+      for (const key of [keyOf(from, to), keyOf(to, from)]) this.#flows.set(key, { sent: [], isWhole: false })
+      return
+    }
+    const flow = this.#flows.size > 0 ? this.#flows.get(keyOf(from, to)) : undefined
+    // A node drops the messages that it does not know.
+    if (!flow || !receiver?.machines.some(one => one.receives.some(known => known.name === message.kind))) return
+    if (flow.sent.push(hash) > mostInFlight) this.#flows.delete(keyOf(from, to))
+  }
+
+  /** Returns whether the contract permits this arrival. */
+  receive(from: NodeId, to: NodeId, hash: number): boolean {
+    const flow = this.#flows.size > 0 ? this.#flows.get(keyOf(from, to)) : undefined
+    if (!flow) return true
+    const at = flow.sent.indexOf(hash)
+    if (flow.isWhole && at !== 0) {
+      this.#flows.delete(keyOf(from, to))
+      // An earlier copy may have let the arrival be checked before its own send.
+      return flow.sent.length === 0
+    }
+    flow.sent.splice(0, at + 1)
+    flow.isWhole = at >= 0
+    return true
+  }
+
+  /** The node's trace begins or ends, so it may have lost its connections. */
+  forget(node: NodeId): void {
+    for (const key of this.#flows.keys()) if (key.split(' ').includes(String(node))) this.#flows.delete(key)
+  }
+}

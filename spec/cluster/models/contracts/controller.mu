@@ -1,0 +1,233 @@
+/// The controller with its deployed settings, against the contracts of the ring, quorum, the disk, agents and fence devices. A search
+/// gives one neighbour all its freedom, beside one other fault. `ClusterDeep` (cluster/models/storm) walks with all at once.
+
+use cluster/controller: Controller
+use cluster/disruptions: NoNeedlessDisruption
+use cluster/executor: Executor
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, SoundPlans, recovered
+use cluster/replication: Replicator
+use cluster/replication/storage: DiskChanged
+use cluster/stacks: ControllerWords
+use cluster/models/abstract-ring: DaemonExited, Divide, FailCall, Gone, Kill, Mend, Part, Revote, RoomPort, Rooms, Tear,
+  Unplug
+use cluster/models/cibs: bare, monitored, monitoredByRole, promotable, sized, frozen
+use cluster/models/commits: NoRevival
+use cluster/models/contracts/agents: EndCall, TakeEffect, endings
+use cluster/models/contracts/disk: AnswerDisk, AnyDisk
+use cluster/messages: Announced, ControllerMessage, RunAgent
+use policy/ocf: taskStart
+use votequorum/messages: QuorumChanged
+use cluster/models/world: OperationsOverlap, Command, Console, ExecutorRules, Fail, OperatorRequest, Trials, web
+
+stack Deployed = RoomPort, ControllerWords, AnyDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor,
+  Trials, Console
+
+/// As `ExecutorRules`, but a loss of quorum within a ring counts from its delivery, at which all members decide alike.
+monitor AgentRules {
+  state {
+    quorate: set<Node> = {}
+    announcing: set<Node> = {}
+  }
+  on QuorumChanged(quorate: now) at node {
+    if node in quorate and not now { announcing := announcing + { node } }
+    quorate := if now then quorate + { node } else quorate - { node }
+  }
+  on Announced(msg, from) at node {
+    if from == node and reportsNoQuorum(msg) { announcing := announcing - { node } }
+  }
+  on RunAgent(job) at node {
+    assert withQuorum: job.task != taskStart or node in quorate + announcing
+  }
+  on OperationsOverlap at node { assert oneAtATime: false }
+}
+
+fn reportsNoQuorum(msg: ControllerMessage): bool =
+  if msg is StateReport(_, report) then not report.quorate else msg is HasQuorum(false)
+
+model DeployedRules {
+  nodes members: 2 of Deployed {
+    RoomPort { room: 3, quorum: 1, all: 2, general: true },
+    Controller { initial: sized(2) },
+    Console { base: sized(2) }
+  }
+  nodes room: 1 of Rooms { tellsCompanions: true }
+  deployed settings
+  world {
+    links stream, notice Gone
+    timers early <= 0
+  }
+  monitors ActiveOnce, ChangesKept, FencedIsOff, NoNeedlessDisruption, AgentRules, SoundPlans
+  fair weak deliver, restarts
+  fair strong timers
+  begins settled:
+    forall n in members:
+      n.idle and size(n.Controller.members) == size(members) and size(n.versions) == 1 and not n.awaitsCommit
+  always agreed:
+    forall a, b in members:
+      a.Controller.phase == Acting and b.Controller.phase == Acting and a.replica.place == b.replica.place
+        implies a.replica == b.replica
+}
+
+/// A pair undergoes one of these: a killed daemon, a power loss, a split, a failing operation and a shutdown.
+model DeployedPair of DeployedRules {
+  world {
+    gone after DaemonExited
+    restarts
+    operator Kill at members <= 1
+    operator Unplug(node in { 1 }) at room <= 1
+    operator Part(alone in { 2 }) at room <= 1
+    operator Fail at { 1 } <= 1
+    operator Command(wish in { Shutdown }) at { 1 } <= 1
+    faults <= 1
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  within rings: forall o in room: o.highest <= 5
+  assume within rings
+  expect holds, distinct 39_155
+}
+
+/// It undergoes any two.
+model DeployedPairTwice of DeployedPair {
+  world { faults <= 2 }
+  expect holds, distinct 1_397_242
+}
+
+/// One of three nodes loses its power, or is cut off.
+model DeployedTrio of DeployedRules {
+  nodes members: 3 {
+    RoomPort { room: 4, quorum: 2, all: 0 },
+    Controller { initial: sized(3) },
+    Console { base: sized(3) }
+  }
+  world {
+    gone after DaemonExited
+    operator Unplug(node in { 1, 2, 3 }) at room <= 1
+    operator Part(alone in { 1 }) at room <= 1
+    faults <= 1
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  expect holds, distinct 13_629
+}
+
+/// A monitored resource moves, and one call ends in any way at any time.
+model OnAnyAgent of DeployedRules {
+  nodes members { Controller { initial: monitored(sized(2)) } }
+  world {
+    gone after DaemonExited
+    operator Command(wish in { Standby }) at { 1 } <= 1
+    operator EndCall(ending in endings(), acted in { true, false }) at members <= 1
+  }
+  always stopsAreTrue: 1.up and 1.idle and Standby in 1.acknowledged implies not 1.Trials.active
+  expect holds, distinct 34_630
+}
+
+/// The same for a promoted instance.
+model OnAnyPromotable of DeployedRules {
+  nodes members { Controller { initial: promotable(sized(2), false) }, Trials { instances: 2 } }
+  world {
+    gone after DaemonExited
+    operator Command(wish in { Standby }) at { 1 } <= 1
+    operator EndCall(ending in endings(), acted in { true, false }) at members <= 1
+  }
+  expect holds, distinct 29_884
+}
+
+/// Both nodes of a split pair fence, and a call fails. Its device may still act, at any later time.
+model OnAnyDevice of DeployedRules {
+  nodes members { RoomPort { lagging: true, slow: true } }
+  world {
+    gone after DaemonExited
+    operator Part(alone in { 1 }) at room <= 1
+    operator FailCall(acts in { true, false }) at members <= 1
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  expect holds, distinct 1_504
+}
+
+/// Either member loses its quorum or regains it, while the ring stays.
+model OnAnyQuorum of DeployedRules {
+  world {
+    operator Revote at members <= 2
+  }
+  always eventually quorumIsShared:
+    forall n in members: n.idle and n.replica.cluster.cib.quorate == (forall m in members: m.Controller.quorate)
+  expect holds, distinct 915
+}
+
+/// A change meets a save that ends early or fails, and a kill that loses any unsaved steps.
+model OnAnyDisk of DeployedRules {
+  nodes members { Controller { initial: bare(2) }, Console { base: bare(2) } }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Command(wish in { Replace }) at { 1 } <= 1
+    operator AnswerDisk(positive in { true, false }) at members <= 1
+    operator Kill at { 2 } <= 1
+  }
+  within rings: forall o in room: o.highest <= 4
+  always acknowledgedIsSaved:
+    Replace in 1.acknowledged and 3.highest == 2 implies forall n in members: n.savedCommitted > 0
+  expect holds, distinct 401_526
+}
+
+/// A single node undergoes any two faults and commands, from its first start with an empty store.
+model DeployedAlone of DeployedRules {
+  nodes members: 1 {
+    RoomPort { room: 2, quorum: 1, all: 1 },
+    Controller { initial: sized(1) },
+    Console { base: sized(1) }
+  }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Kill at members <= 1
+    operator Revote at members <= 1
+    operator Command(wish in { Redefine }) at members <= 1
+    operator AnswerDisk(positive in { false }) at members <= 1
+    operator DiskChanged(full in { true }) at members <= 1
+    operator TakeEffect at members <= 1
+    faults <= 2
+  }
+  begins settled: true
+  expect holds, distinct 13_298
+}
+
+/// Four nodes with `no-quorum-policy=freeze` split into halves, of which a tie-breaker makes one quorate.
+model DeployedHalves of DeployedRules {
+  nodes members: 4 {
+    RoomPort { room: 5, quorum: 3, all: 0, tieBreaker: Some(4) },
+    Controller { initial: frozen(sized(4)) }
+  }
+  world {
+    gone after DaemonExited
+    links stream, notice Gone, one order
+    operator Divide(side in { { 1, 2 }, { 1, 4 } }) at room <= 1
+    operator Mend at room <= 1
+  }
+  always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
+  expect holds, distinct 3_283
+}
+
+/// The third member of the ring is not in the CIB.
+model DeployedBystander of DeployedTrio {
+  nodes members { Controller { initial: sized(2) } }
+  expect holds, distinct 13_601
+}
+
+/// A node that has just lost quorum still begins a start that was ordered before its announcement of that.
+model StartsAtQuorumLoss of DeployedAlone {
+  monitors ExecutorRules
+  expect violated withQuorum
+}
+
+/// A change that was not acknowledged is in force on the survivor's ring. The other node returns before it is committed, and undoes it.
+model UsedChangeUndone of OnAnyDisk {
+  world {
+    operator AnswerDisk(positive in { true, false }) at members <= 0
+  }
+  monitors NoRevival
+  expect violated neverRevived
+}

@@ -1,0 +1,24 @@
+/// One fault for each clause of the satellites' guarantee.
+
+use satellite/parent: Parent
+use satellite/models/contracts/connections: OnAnyConnection
+use satellite/models/satellite: Satellites32
+
+/// Each parent assigns a satellite to itself.
+mutant AssignsToItself of Parent on Satellites32 {
+  change `Some(parent) => setOwner(satellite, AssignedTo(parent))` to `Some(_) => setOwner(satellite, AssignedTo(self))`
+  caught by agreed
+}
+
+/// The events that a satellite has missed are replayed in reverse.
+mutant ReplaysBackwards of Parent on OnAnyConnection {
+  change `for entry in drop(replayBuffer, received)` to `for entry in reverse(drop(replayBuffer, received))`
+  caught by onwards
+}
+
+/// A message that a satellite sends again is delivered again.
+mutant DeliversResent of Parent on OnAnyConnection {
+  change `numbered.number == k.deliveredUpTo + 1 or` to `numbered.number <= k.deliveredUpTo + 1 or`
+  change `when not isDuplicate(get(delivered, satellite), messageId, payload) else "the message was delivered here on another ring"` to ``
+  caught by once
+}
