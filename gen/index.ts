@@ -151,6 +151,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   BenchClock: () => import('./satellite/models/bench.ts').then(one => one.BenchClock),
   Transcript: () => import('./satellite/models/bench.ts').then(one => one.Transcript),
   AnyConnection: () => import('./satellite/models/contracts/connections.ts').then(one => one.AnyConnection),
+  AnyVerdict: () => import('./satellite/models/contracts/connections.ts').then(one => one.AnyVerdict),
   GroupUser: () => import('./satellite/models/contracts/connections.ts').then(one => one.GroupUser),
   SatelliteOperator: () => import('./satellite/models/fleet.ts').then(one => one.SatelliteOperator),
   SatelliteMember: () => import('./satellite/models/fleet.ts').then(one => one.SatelliteMember),

@@ -9,6 +9,8 @@ export interface DrawnMutant {
   readonly by?: string
   /** Added by hand: why the mutant cannot change behaviour. It then counts neither way. */
   readonly equivalent?: string
+  /** Added by hand: why no property catches it. */
+  readonly why?: string
 }
 
 export interface Draw {
@@ -64,6 +66,7 @@ const isDraw = isMatching({
     fate: P.string,
     by: P.optional(P.string),
     equivalent: P.optional(P.string),
+    why: P.optional(P.string),
   }),
 })
 const searches = P.when(all => isRecord(all) && Object.values(all).every(one => typeof one === 'string'))

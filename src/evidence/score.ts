@@ -85,8 +85,9 @@ function hasKilled({ check: { name, model } }: Observed, { by = '' }: DrawnMutan
 export function withReasons(draw: Draw, earlier: Draw | undefined): Draw {
   if (earlier?.code !== draw.code) return draw
   const mutants = draw.mutants.map(mutant => {
-    const equivalent = earlier.mutants.find(one => one.name === mutant.name && one.change === mutant.change)?.equivalent
-    return equivalent === undefined ? mutant : { ...mutant, equivalent }
+    const { equivalent, why } =
+      earlier.mutants.find(one => one.name === mutant.name && one.change === mutant.change) ?? {}
+    return { ...mutant, ...(equivalent !== undefined && { equivalent }), ...(why !== undefined && { why }) }
   })
   return { ...draw, mutants }
 }

@@ -64,13 +64,14 @@ export function boundsOf(model: TModel): string[] {
   ]
 }
 
-/** Whether a timer can fire while a message is under way, in plain words. Nothing is said of a model without timers or links. */
+/** Whether a timer can fire while a message is in flight, in plain words. Nothing is said of a model without timers or links. */
 export function racesOf(model: TModel): string | undefined {
   const { world } = model
   if (world.transport === 'none' || machinesIn(model).every(one => one.timers.length === 0)) return undefined
   if (world.transport === 'views') return 'a change of membership is one step'
   if (world.oneOrder) return 'messages race with nothing'
   if (!delays(world)) return 'no timeout races a message'
-  if (world.clocks || !Number.isFinite(world.timersEarly)) return 'timeouts race messages'
+  if (world.clocks) return 'timeouts race messages as far as their durations allow'
+  if (!Number.isFinite(world.timersEarly)) return 'timeouts race messages'
   return world.timersEarly === 1 ? 'one timeout may race a message' : `${world.timersEarly} timeouts may race messages`
 }

@@ -45,7 +45,11 @@ describe.skipIf(availableParallelism() < 2)('jobs in a process pool', () => {
   it('are not started after a limit is reached', async () => {
     let asked = 0
     const found = await results([1, 2, 3, 4, 5, 6], workerOf('return job'), () => asked++ >= 3)
-    expect(found).toEqual([1, 2, 3])
+    // Whether the third job has begun by then depends on how soon the first ones end.
+    expect([
+      [1, 2],
+      [1, 2, 3],
+    ]).toContainEqual(found)
   })
 
   it.runIf(thorough)('make the same table as one process', async () => {

@@ -31,6 +31,7 @@ export const slowTests: readonly string[] = [
   'src/cli/check/conf.test.ts',
   'src/cli/check/matrix.test.ts',
   'src/cli/check/models.test.ts',
+  'src/cli/check/verdicts.test.ts',
   'src/cli/cluster/simulate.test.ts',
   'src/cli/cluster/verdicts.test.ts',
   'src/cli/evidence.test.ts',

@@ -13,7 +13,7 @@ interface Flow {
   isWhole: boolean
 }
 
-/** A flow whose receiver has fallen this far behind is given up, which bounds the memory. */
+/** The check of a flow ends when its receiver has fallen this far behind, which bounds the memory. */
 const mostInFlight = 100_000
 
 const hasMachine = ({ machines }: Stack, name: string): boolean => machines.some(one => one.name === name)

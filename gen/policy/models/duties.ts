@@ -6,7 +6,15 @@ import type { Fact, Setting } from '../../policy/models/facts.ts'
 import type { PlannedAction } from '../../policy/models/plans.ts'
 import { type Execution, actionsOf, fencedNodes, leaves, nodesOf, states, waitsFor } from '../../policy/models/rules.ts'
 import { clusterNodes } from '../../policy/models/status.ts'
-import { exitError, exitOk, taskMigrateFrom, taskMigrateTo, taskMonitor, taskStart } from '../../policy/ocf.ts'
+import {
+  exitError,
+  exitOk,
+  exitUnknown,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskStart,
+} from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Task, promoted, stopped } from '../../policy/state.ts'
 
@@ -205,7 +213,7 @@ export function restricts(fact: Fact): boolean {
   }
   if (fact.kind === 'Migrated') {
     const { task, code } = fact
-    return code < 0 || task === taskMigrateTo && code === exitOk
+    return code === exitUnknown || task === taskMigrateTo && code === exitOk
   }
   return fact.kind === 'WithoutQuorum' ||
     fact.kind === 'NeedsTicket' ||

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { dropKeys, emptyMap, emptySet, get, has, put, union, without } from '../../../src/core/ops.ts'
+import { dropKeys, emptyMap, emptySet, get, has, intersect, put, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -22,6 +22,8 @@ import { $hashes } from '../../hashes.ts'
 import {
   type Detached,
   DetachedShape,
+  type Missed,
+  MissedShape,
   type NumberedMessage,
   type ParentLeft,
   ParentLeftShape,
@@ -387,6 +389,7 @@ function reactOfPresence(name: string): Reaction<PresenceWork> {
   return match<string, Reaction<PresenceWork>>(name)
     .with('start', () => () => {})
     .with('Deliver', () => (x, { body, at }) => onDeliver(x, body as Deliver, at))
+    .with('Missed', () => (x, { at }) => onMissed(x, at))
     .with('Detached', () => (x, { at }) => onDetached(x, at))
     .with('ParentLeft', () => (x, { at }) => onParentLeft(x, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
@@ -410,19 +413,29 @@ function onDeliver(x: PresenceWork, { payload, from: from2 }: Deliver, node: Nod
   }
 }
 
+/** After a gap, the lists of a snapshot replace what the satellite knew of the others, as they do in `Cpg`. */
+function onMissed(x: PresenceWork, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(6, get(state.members, node) !== null)) return x.refuse(6) // the satellite knows no member
+  const known = get(state.members, node)
+  if (known !== null) {
+    state.members = x.wrote(7, put(state.members, node, intersect(known, setOf<NodeId>([node]))))
+  } else {}
+}
+
 function onDetached(x: PresenceWork, node: NodeId): void {
   const { state } = x
-  state.detached = x.wrote(6, union(state.detached, setOf<NodeId>([node])))
+  state.detached = x.wrote(8, union(state.detached, setOf<NodeId>([node])))
 }
 
 function onParentLeft(x: PresenceWork, node: NodeId): void {
   const { state } = x
-  state.stopped = x.wrote(7, union(state.stopped, setOf<NodeId>([node])))
+  state.stopped = x.wrote(9, union(state.stopped, setOf<NodeId>([node])))
 }
 
 function onCrash(x: PresenceWork, node: NodeId): void {
   const { state } = x
-  state.members = x.wrote(8, dropKeys(state.members, setOf<NodeId>([node])))
+  state.members = x.wrote(10, dropKeys(state.members, setOf<NodeId>([node])))
 }
 
 const settingsOfPresence: Settings<PresenceConfig> = {
@@ -438,9 +451,11 @@ const sitesOfPresence: readonly Site[] = [
   /* 3 */ { kind: 'assign', file, line: 63, column: 9, text: 'members[node] := before - { from }', field: 'members' },
   /* 4 */ { kind: 'assign', file, line: 64, column: 9, text: 'departed := departed + { from }', field: 'departed' },
   /* 5 */ { kind: 'assign', file, line: 66, column: 22, text: 'members[node] := before + { from }', field: 'members' },
-  /* 6 */ { kind: 'assign', file, line: 70, column: 25, text: 'detached := detached + { node }', field: 'detached' },
-  /* 7 */ { kind: 'assign', file, line: 71, column: 27, text: 'stopped := stopped + { node }', field: 'stopped' },
-  /* 8 */ { kind: 'assign', file, line: 72, column: 22, text: 'members := members - { node }', field: 'members' },
+  /* 6 */ { kind: 'when', file, line: 72, column: 10, text: 'get(members, node) is Some(known)', reason: 'the satellite knows no member' },
+  /* 7 */ { kind: 'assign', file, line: 73, column: 5, text: 'members[node] := known & { node }', field: 'members' },
+  /* 8 */ { kind: 'assign', file, line: 75, column: 25, text: 'detached := detached + { node }', field: 'detached' },
+  /* 9 */ { kind: 'assign', file, line: 76, column: 27, text: 'stopped := stopped + { node }', field: 'stopped' },
+  /* 10 */ { kind: 'assign', file, line: 77, column: 22, text: 'members := members - { node }', field: 'members' },
 ]
 
 const rulesOfPresence: Rules<PresenceConfig, PresenceState> = {
@@ -470,7 +485,13 @@ export const Presence: Machine<PresenceConfig, PresenceState> = {
   state: rulesOfPresence.state,
   timers: [],
   receives: [],
-  hears: [DeliverShape, DetachedShape, ParentLeftShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [
+    DeliverShape,
+    MissedShape,
+    DetachedShape,
+    ParentLeftShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
   sends: [],
   emits: [],
   sites: sitesOfPresence,
@@ -523,7 +544,7 @@ function onDeliverOfUnskipped(x: UnskippedWork, { payload, from: from2 }: Delive
   if (!x.asked(0, from2 === 3 && node !== 3)) return x.refuse(0)
   if (payload.kind === 'Note') {
     const { id } = payload
-    x.assert(1, 'noHiddenGap', id === int((get(state.latest, node) ?? int(id - 1, '85:57')) + 1, '85:35'))
+    x.assert(1, 'noHiddenGap', id === int((get(state.latest, node) ?? int(id - 1, '90:57')) + 1, '90:35'))
     state.latest = x.wrote(2, put(state.latest, node, id))
   } else if (payload.kind === 'ProcLeave') {
     state.latest = x.wrote(3, dropKeys(state.latest, setOf<NodeId>([node])))
@@ -539,10 +560,10 @@ const settingsOfUnskipped: Settings<UnskippedConfig> = {
 }
 
 const sitesOfUnskipped: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 82, column: 10, text: 'from == 3 and node != 3', reason: 'the delivery is not from the satellite, or not at a parent' },
-  /* 1 */ { kind: 'assert', file, line: 85, column: 29, text: 'id == (get(latest, node) ?? id - 1) + 1' },
-  /* 2 */ { kind: 'assign', file, line: 86, column: 9, text: 'latest[node] := id', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 88, column: 29, text: 'latest := latest - { node }', field: 'latest' },
+  /* 0 */ { kind: 'when', file, line: 87, column: 10, text: 'from == 3 and node != 3', reason: 'the delivery is not from the satellite, or not at a parent' },
+  /* 1 */ { kind: 'assert', file, line: 90, column: 29, text: 'id == (get(latest, node) ?? id - 1) + 1' },
+  /* 2 */ { kind: 'assign', file, line: 91, column: 9, text: 'latest[node] := id', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 93, column: 29, text: 'latest := latest - { node }', field: 'latest' },
 ]
 
 const rulesOfUnskipped: Rules<UnskippedConfig, UnskippedState> = {

@@ -384,7 +384,7 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
 
 /**
  * The sequencer, which forms the rings and orders their messages. Unlike the ring's contract (cluster/models/abstract-ring), it delivers
- * nothing in a transitional configuration, and its quorum changes only with the ring.
+ * nothing in a transitional configuration, and only `AnyVerdict` changes its quorum within a ring.
  */
 export const Order: Machine<OrderConfig, OrderState, {
   hears: Lost | IsolateParent | Reunite,

@@ -5,7 +5,7 @@ use policy/models/facts: Fact
 use policy/models/plans: PlannedAction
 use policy/models/rules: ActiveCopy, Execution, actionsOf, fencedNodes, leaves, nodesOf, states, waitsFor
 use policy/models/status: clusterNodes
-use policy/ocf: exitError, exitOk, taskMigrateFrom, taskMigrateTo, taskMonitor, taskStart
+use policy/ocf: exitError, exitOk, exitUnknown, taskMigrateFrom, taskMigrateTo, taskMonitor, taskStart
 use policy/scores: infinity
 use policy/state: Task, promoted, stopped, unknown
 
@@ -92,7 +92,7 @@ fn restricts(fact: Fact): bool = match fact {
   PrefersAs(_, _, _, score) => score <= -infinity
   With(_, _, score) => score <= -infinity
   Meta(_, option, _) => option not in { "notify", "ordered", "allow-migrate", "interleave" }
-  Migrated(_, task, code) => code < 0 or task == taskMigrateTo and code == exitOk
+  Migrated(_, task, code) => code == exitUnknown or task == taskMigrateTo and code == exitOk
   _ =>
     fact is WithoutQuorum
       or fact is NeedsTicket(_, _, _)

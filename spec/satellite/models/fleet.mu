@@ -2,7 +2,7 @@
 /// session.
 
 use totem/types: Multicast, Deliver
-use satellite/satellite: Satellite, NumberedMessage, Upstream, Release, Detached, ParentLeft, LeaveParent,
+use satellite/satellite: Satellite, NumberedMessage, Upstream, Release, Detached, ParentLeft, LeaveParent, Missed,
   SteerSatellites, SatellitesReloaded
 use satellite/parent: Parent
 use satellite/messages: parentOf
@@ -66,6 +66,11 @@ monitor Presence {
       JoinList(_) => members[node] := before + { from }
       _ => ignore "the payload is no join or leave"
     }
+  }
+  /// After a gap, the lists of a snapshot replace what the satellite knew of the others, as they do in `Cpg`.
+  on Missed at node {
+    when get(members, node) is Some(known) else "the satellite knows no member"
+    members[node] := known & { node }
   }
   on Detached at node { detached := detached + { node } }
   on ParentLeft at node { stopped := stopped + { node } }

@@ -27,7 +27,7 @@ signal SendNote as "Speak"
 signal Reunite
 
 /// The sequencer, which forms the rings and orders their messages. Unlike the ring's contract (cluster/models/abstract-ring), it delivers
-/// nothing in a transitional configuration, and its quorum changes only with the ring.
+/// nothing in a transitional configuration, and only `AnyVerdict` changes its quorum within a ring.
 machine Order {
   config {
     all: set<Node>

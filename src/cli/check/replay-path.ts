@@ -14,22 +14,21 @@ export function replayPath(model: ClosedModel, given: string, mustHold: boolean)
   const space = new Space(model, () => {})
   const { steps, stuck } = replay(space, path)
   const first = space.hasRoot ? 0 : 1
-  const violations = violationsAlong(model, path)
+  const { violations, limit } = violationsAlong(model, path)
   const lines = [
     ...steps.flatMap((step, i) => [
       `${String(i + first).padStart(4)}. ${step.text}`,
       ...step.changes.map(change => `        ${change}`),
     ]),
     ...violations.flatMap(one => [`${one.property} ${whenText(one, first)}:`, ...wrapped(`      ${one.text}`, 6)]),
-    ...(violations.length === 0 && !stuck ? ['This run violates nothing.'] : []),
+    ...(limit === undefined ? [] : [`A refinement is undecided at the ${limit}.`]),
+    ...(violations.length === 0 && !stuck && limit === undefined ? ['This run violates nothing.'] : []),
   ]
   for (const line of lines) process.stdout.write(`${line}\n`)
   if (mustHold && violations.length > 0) return exitCodes.violated
-  if (!stuck) return 0
-  const why = `step ${stuck.at + first}: there are ${stuck.choices} actions here, 0 to ${stuck.choices - 1}`
-  if (!mustHold) return refuse(why)
-  process.stdout.write(`This run violates nothing, and cannot continue at ${why}.\n`)
-  return 0
+  if (stuck)
+    return refuse(`step ${stuck.at + first}: there are ${stuck.choices} actions here, 0 to ${stuck.choices - 1}`)
+  return mustHold && limit !== undefined ? exitCodes.incomplete : 0
 }
 
 function whenText({ property, after }: PathViolation, first: number): string {

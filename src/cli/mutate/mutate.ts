@@ -131,7 +131,7 @@ async function runSerially(machine: string, trial: Trial, mutants: readonly Muta
   return outcomes
 }
 
-/** Selects the machine's models that have a pinned result, the smallest first. If there are none, it takes those of unknown size. */
+/** Selects the machine's models that expect a result, unless they expect too many states. If none has a known size, it takes all. */
 function modelsFor(
   program: TProgram,
   subject: Subject,
@@ -145,8 +145,10 @@ function modelsFor(
   const pinned = all
     .filter(model => model.expect.verdict !== undefined && size(model) <= stateLimit)
     .sort((a, b) => size(a) - size(b))
-  if (pinned.length > 0) return pinned
-  return all.filter(model => !isLibrary(model) && !model.world.running && model.expect.distinct === undefined)
+  const unsized = all.filter(
+    model => !isLibrary(model) && !model.world.running && size(model) === Number.POSITIVE_INFINITY,
+  )
+  return pinned.length > 0 ? [...pinned, ...unsized.filter(model => model.expect.verdict === 'holds')] : unsized
 }
 
 function sampled(all: readonly Mutant[], { sample, seed }: MutateOptions): readonly Mutant[] {

@@ -4,6 +4,7 @@ import { byName, type Shapes } from '../../core/codec.ts'
 import { textOf } from '../../core/json.ts'
 import type { Named } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
+import { departuresText } from '../../report/check-text.ts'
 import { messageOf, messageWithLocation } from '../../runtime/model/errors.ts'
 import { activate, nodeOf } from '../../runtime/model/model.ts'
 import { type Log, logger, untilEnded } from '../shared/daemon.ts'
@@ -62,7 +63,10 @@ async function simulated(model: Model, appModule: AppModule, options: Options): 
   const { report, ...result } = await simulate(model, { ...options, ...appModule, app: appModule.app })
   const { found } = result
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, ...result }, null, 2)}\n`)
-  else process.stdout.write(found ? `${report}  reproduce: ${repeatCommand(model, found.seed, options)}\n` : report)
+  else {
+    const repeat = found ? `  reproduce: ${repeatCommand(model, found.seed, options)}\n` : ''
+    process.stdout.write(report + departuresText(activate(model).closed.nodes) + repeat)
+  }
   if (found) return 1
   return result.flooded > 0 ? 2 : 0
 }

@@ -96,6 +96,8 @@ export class Observed {
 
   #valueOf(state: Int32Array): number {
     if (this.#space.parts.isRoot(state)) return unobserved
+    const breach = this.#bounds.map(one => one.value(state)).find(one => typeof one === 'string')
+    if (breach !== undefined) return this.#values.id(breach, () => ({ breach }))
     const projection = this.#evaluator.sight(state)
     const known = this.#valueByProjection.get(projection)
     if (known !== undefined) return known

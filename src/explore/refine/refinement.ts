@@ -43,13 +43,17 @@ export function* refined<Progress>(
 }
 
 /** Checks a model's `refines` properties on one run. */
-export function* refinementsAlong(space: Space, path: readonly number[]): Generator<void, Finding[]> {
+export function* refinementsAlong(space: Space, path: readonly number[]): Generator<void, Conclusion> {
   const findings: Finding[] = []
+  let undecided: string | undefined
   for (const property of space.model.properties) {
-    const found = property.abstract && (yield* new Refinement(space, property, property.abstract).run([0, ...path]))
+    if (!property.abstract) continue
+    const check = new Refinement(space, property, property.abstract)
+    const found = yield* check.run([0, ...path])
     if (found) findings.push(found)
+    else undecided ??= check.undecided
   }
-  return findings
+  return concluded({ verdict: 'holds', findings: [], vacuous: [] }, findings, undecided)
 }
 
 function concluded(safe: Conclusion, findings: readonly Finding[], limit: string | undefined): Conclusion {

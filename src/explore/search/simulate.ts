@@ -116,7 +116,7 @@ export function* simulating(model: ClosedModel, walks: Walks, limits: Limits): G
       length: walked.keys.length,
       ...shortened(walks, space, play(space, checker, small.keys, violation) ?? small),
     }
-    return { ...header, runs: run + 1, steps, found, ...rest }
+    return { ...header, runs: run + 1, steps, found, ...rest, unseen: checker.unseen }
   }
   return { ...header, runs: walks.runs, steps, unseen: checker.unseen, oneSided: coverage.oneSided() }
 }

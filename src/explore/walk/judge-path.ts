@@ -13,19 +13,25 @@ export interface PathViolation extends Violation {
   readonly after?: number
 }
 
+interface PathVerdict {
+  readonly violations: readonly PathViolation[]
+  /** The bound of an abstract model that has left a refinement undecided. */
+  readonly limit?: string | undefined
+}
+
 /**
  * Returns what a given run violates, as a search would: the first violation of each safety property and refinement, or else the
  * liveness properties that a fair behaviour among the run's states violates. The run ends at an action that does not exist.
  */
-export function violationsAlong(model: ClosedModel, path: readonly number[]): PathViolation[] {
+export function violationsAlong(model: ClosedModel, path: readonly number[]): PathVerdict {
   const visited = new Set<string>()
   const { bounds, assumedBounds } = model
   const onPath = boundTo(visited)
   const space = new Space(model, () => {})
   const { found, taken } = safetyAlong(space, path, visited)
-  for (const { property, text, length } of returned(refinementsAlong(space, path.slice(0, taken))))
-    found.push({ property, text, after: length })
-  if (found.length > 0 || taken < path.length || !model.properties.some(isLive)) return found
+  const { findings, limit } = returned(refinementsAlong(space, path.slice(0, taken)))
+  for (const { property, text, length } of findings) found.push({ property, text, after: length })
+  if (found.length > 0 || taken < path.length || !model.properties.some(isLive)) return { violations: found, limit }
   // The ids within a state belong to one space, so the bounded model takes the same steps again.
   const bounded = new Space(
     { ...model, bounds: [...bounds, onPath], assumedBounds: [...assumedBounds, onPath.name] },
@@ -34,7 +40,7 @@ export function violationsAlong(model: ClosedModel, path: readonly number[]): Pa
   visited.clear()
   safetyAlong(bounded, path, visited)
   const safe = { verdict: 'holds', findings: [], vacuous: [] } as const
-  return returned(liveness(bounded, safe, explicit(bounded))).findings.map(({ property, text }) => ({ property, text }))
+  return { violations: returned(liveness(bounded, safe, explicit(bounded))).findings, limit }
 }
 
 function safetyAlong(
@@ -42,7 +48,7 @@ function safetyAlong(
   path: readonly number[],
   visited: Set<string>,
 ): { readonly found: PathViolation[]; readonly taken: number } {
-  const checker = new SafetyChecker(space)
+  const checker = new SafetyChecker(space, true)
   const found = new Map<string, PathViolation>()
   const note = (after: number, all: readonly Violation[]): void => {
     for (const one of all) if (!found.has(one.property)) found.set(one.property, { ...one, after })

@@ -36,6 +36,7 @@ import {
   WatermarkShape,
 } from '../../../satellite/satellite.ts'
 import { type Multicast, MulticastShape, type Payload } from '../../../totem/types.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../../votequorum/messages.ts'
 
 /**
  * The contract of the connections between parents and satellites, and both machines against it.
@@ -49,6 +50,9 @@ const file = 'spec/satellite/models/contracts/connections.mu'
 /** From the checker's links, at both ends. */
 export type Broke = Rec & { readonly kind: 'Broke'; readonly peer: NodeId }
 
+/** The contract of quorum (see `votequorum/models/contracts/quorum`): the verdict changes within a ring. */
+export type ReverseQuorum = Rec & { readonly kind: 'ReverseQuorum' }
+
 /** A process multicasts a message of this size to the group, or leaves it. */
 export type Publish = Rec & { readonly kind: 'Publish'; readonly bytes: number }
 
@@ -60,6 +64,8 @@ export const BrokeShape: RecordShape = {
   tag: true,
   fields: [{ name: 'peer', shape: { kind: 'node' } }],
 }
+
+export const ReverseQuorumShape: RecordShape = { kind: 'record', name: 'ReverseQuorum', tag: true, fields: [] }
 
 export const PublishShape: RecordShape = {
   kind: 'record',
@@ -73,6 +79,7 @@ export const QuitShape: RecordShape = { kind: 'record', name: 'Quit', tag: true,
 const notices$ = maker<Notices>('kind', 'peer')
 const Lost$ = maker<Lost>('kind', 'peer')
 const Missed$ = maker<Missed>('kind', 'place')
+const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const ProcLeave$ = maker<Payload>('kind', 'group', 'pid', 'reason')
@@ -176,9 +183,9 @@ const settingsOfAnyConnection: Settings<AnyConnectionConfig> = {
 }
 
 const sitesOfAnyConnection: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 39, column: 10, text: 'armed(notices(peer))', reason: 'the connection is whole' },
-  /* 1 */ { kind: 'assign', file, line: 40, column: 5, text: 'isBreached := true', field: 'isBreached' },
-  /* 2 */ { kind: 'if', file, line: 29, column: 8, text: 'peer in config.late' },
+  /* 0 */ { kind: 'when', file, line: 40, column: 10, text: 'armed(notices(peer))', reason: 'the connection is whole' },
+  /* 1 */ { kind: 'assign', file, line: 41, column: 5, text: 'isBreached := true', field: 'isBreached' },
+  /* 2 */ { kind: 'if', file, line: 30, column: 8, text: 'peer in config.late' },
 ]
 
 const rulesOfAnyConnection: Rules<AnyConnectionConfig, AnyConnectionState> = {
@@ -213,6 +220,108 @@ export const AnyConnection: Machine<AnyConnectionConfig, AnyConnectionState, {
   initial: (context, kept) => firstState(rulesOfAnyConnection, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfAnyConnection, context, state, input, watch),
   quick: quickStep(rulesOfAnyConnection, copyOfAnyConnection),
+}
+
+export interface AnyVerdictConfig {}
+
+export interface AnyVerdictState {
+  readonly told: QuorumChanged | null
+  readonly armed: SortedSet<Named>
+}
+
+type AnyVerdictGiven = Given<AnyVerdictConfig>
+type AnyVerdictReading = Reading<AnyVerdictConfig, AnyVerdictState>
+type AnyVerdictWork = Work<AnyVerdictConfig, AnyVerdictState>
+
+/** The state before `start`. */
+function freshOfAnyVerdict(): AnyVerdictState {
+  return {
+    told: null,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfAnyVerdict(state: AnyVerdictState): Open<AnyVerdictState> {
+  return {
+    told: state.told,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfAnyVerdict(name: string): Reaction<AnyVerdictWork> {
+  return match<string, Reaction<AnyVerdictWork>>(name)
+    .with('start', () => () => {})
+    .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
+    .with('ReverseQuorum', () => x => onReverseQuorum(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+function onQuorumChanged(x: AnyVerdictWork, now: QuorumChanged): void {
+  const { state } = x
+  state.told = x.wrote(0, now)
+}
+
+function onReverseQuorum(x: AnyVerdictWork): void {
+  const { state } = x
+  if (!x.asked(1, state.told !== null)) return x.refuse(1) // the ring has no verdict yet
+  const it = state.told
+  if (it !== null) {
+    x.emit(QuorumChanged$({
+      kind: 'QuorumChanged',
+      quorate: !it.quorate,
+      members: it.members,
+      total: it.total,
+      quorum: it.quorum,
+      expected: it.expected,
+    }))
+  } else {}
+}
+
+const settingsOfAnyVerdict: Settings<AnyVerdictConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfAnyVerdict: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 53, column: 29, text: 'told := Some(now)', field: 'told' },
+  /* 1 */ { kind: 'when', file, line: 55, column: 10, text: 'told is Some(it)', reason: 'the ring has no verdict yet' },
+]
+
+const rulesOfAnyVerdict: Rules<AnyVerdictConfig, AnyVerdictState> = {
+  state: [
+    { name: 'told', shape: { kind: 'option', of: QuorumChangedShape }, durable: false },
+  ],
+  fresh: freshOfAnyVerdict,
+  react: reactOfAnyVerdict,
+  draft: (before, write) => produce<AnyVerdictState, Open<AnyVerdictState>>(before, write),
+}
+
+export const AnyVerdict: Machine<AnyVerdictConfig, AnyVerdictState, {
+  hears: QuorumChanged | ReverseQuorum,
+  emits: QuorumChanged,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'AnyVerdict',
+  module: 'satellite/models/contracts/connections',
+  hash: $hashes['satellite/models/contracts/connections.AnyVerdict'],
+  config: settingsOfAnyVerdict.fields,
+  phases: [],
+  state: rulesOfAnyVerdict.state,
+  timers: [],
+  receives: [],
+  hears: [QuorumChangedShape, ReverseQuorumShape],
+  sends: [],
+  emits: [QuorumChangedShape],
+  sites: sitesOfAnyVerdict,
+  rules: rulesOfAnyVerdict,
+  configure: (self, given) => configure(settingsOfAnyVerdict, self, given),
+  initial: (context, kept) => firstState(rulesOfAnyVerdict, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfAnyVerdict, context, state, input, watch),
+  quick: quickStep(rulesOfAnyVerdict, copyOfAnyVerdict),
 }
 
 export interface GroupUserConfig {}

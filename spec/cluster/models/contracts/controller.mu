@@ -86,13 +86,13 @@ model DeployedPair of DeployedRules {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
   assume within rings
-  expect holds, distinct 39_155
+  expect holds, distinct 38_669
 }
 
 /// It undergoes any two.
 model DeployedPairTwice of DeployedPair {
   world { faults <= 2 }
-  expect holds, distinct 1_397_242
+  expect holds, distinct 1_269_700
 }
 
 /// One of three nodes loses its power, or is cut off.

@@ -9,6 +9,7 @@ use satellite/satellite: Downstream, GroupSnapshot, Hello, Relayed, Missed, Sequ
 use satellite/messages: parentOf
 use satellite/event-log: weightOf
 use totem/types: Multicast
+use votequorum/messages: QuorumChanged
 use satellite/models/fleet: AskDrain, AskRebalance, Presence, SatelliteMember, SatelliteOperator
 use satellite/models/satellite: Beyond, Bonds, Forwarded, IsolateParent, Order, OrderPort, Reunite, SatelliteRules,
   SatelliteTalker, SendNote
@@ -42,6 +43,20 @@ machine AnyConnection {
   }
 }
 
+/// The contract of quorum (see `votequorum/models/contracts/quorum`): the verdict changes within a ring.
+signal ReverseQuorum
+
+machine AnyVerdict {
+  state {
+    told: QuorumChanged? = None
+  }
+  on QuorumChanged as now { told := Some(now) }
+  on ReverseQuorum {
+    when told is Some(it) else "the ring has no verdict yet"
+    emit QuorumChanged(not it.quorate, members: it.members, total: it.total, quorum: it.quorum, expected: it.expected)
+  }
+}
+
 /// A process multicasts a message of this size to the group, or leaves it.
 signal Publish(bytes: int)
 signal Quit
@@ -53,7 +68,7 @@ machine GroupUser {
   on Quit { emit Multicast(payload: ProcLeave("g", 1, NodeDown)) }
 }
 
-stack ConnectedParents = AnyConnection, OrderPort, SatelliteOperator, SatelliteTalker, Parent
+stack ConnectedParents = AnyConnection, OrderPort, AnyVerdict, SatelliteOperator, SatelliteTalker, Parent
 stack ConnectedSatellites = AnyConnection, SatelliteMember, GroupUser, SatelliteTalker, Satellite
 stack ConnectedOrders = AnyConnection, Order
 
@@ -107,6 +122,16 @@ model OnAnyConnection of ConnectionRules {
   expect holds, distinct 378_079
 }
 
+/// Either parent loses its quorum or regains it, while the ring stays.
+model ParentsOnAnyQuorum of ConnectionRules {
+  world {
+    operator ReverseQuorum at parents <= 2
+  }
+  fair weak deliver
+  always eventually followsQuorum: (forall p in parents: p.Parent.quorate) == (3.id in keys(Forwarded.quorate))
+  expect holds, distinct 1_704
+}
+
 /// One parent with the smallest limits, and a satellite whose process sends large messages and leaves its group.
 model SmallestLog of ConnectionRules {
   nodes parents: 1 {
@@ -155,5 +180,6 @@ model ConnectionsDeep of ConnectionRules {
     operator Lost(peer in { 5, 6 }) at parents
     operator IsolateParent(alone in { 1, 2, 3, 4 }) at order
     operator Reunite at order
+    operator ReverseQuorum at parents
   }
 }

@@ -109,8 +109,7 @@ fn actual(all: list<OverAnyList>): map<Node, Standing> =
     for n in all
   }
 
-/// The lists of three members change to any of one to three voters, while the owner renews its lease.
-model LeaseOnAnyList {
+model LeaseContractRules {
   nodes 3 of OverAnyList {
     Ticket {
       sites: { 1, 2 },
@@ -143,11 +142,15 @@ model LeaseOnAnyList {
   always leaseContract: keepsLeaseContract(actual(nodes))
   always grantNeedsLease: forall n in alive: n.granted implies actual(nodes)[n.id].lease != None
   sometimes renewed: 1.leaseVersion == 3
+}
+
+/// The lists of three members change to any of one to three voters, while the owner renews its lease.
+model LeaseOnAnyList of LeaseContractRules {
   expect holds, distinct 28_931
 }
 
 /// For steered walks: four members with any lists, delays and faults.
-model LeaseDeep of LeaseOnAnyList {
+model LeaseDeep of LeaseContractRules {
   nodes 4 { Ticket { arbitrators: { 3, 4 }, expire: 8s, renewalFreq: 3s, timeout: 2s, retries: 1, rounds: 1_000_000 } }
   world {
     links datagram, lossy, duplicating <= 100
