@@ -18,7 +18,7 @@ export const $hashes = {
   'cluster/models/attributes.AttributeCalls': '1321d0077b4e05e26b07b1c4827ddc29a077317a633449a55aa1e51a17553bb3',
   'cluster/models/commits.NoRevival': 'a56347a6c41d8c219cc093881f86f067a857ef0e63d4ee936fbc0ad531800320',
   'cluster/models/contracts/controller.AgentRules': '9d19c7357568e58ee8f9fad498eb484011d4f64755d433a4b1a450ce99cc683b',
-  'cluster/models/contracts/disk.AnyDisk': '440d63be6108a5fd5c2d1c148fe7c73e4e09151b7330a9e05509290d3b63cac3',
+  'cluster/models/contracts/disk.AnyDisk': '3f49e3bd6315c4e342f6cf0ee7e3e492596f20d61a99e9d523cc7d47741fc181',
   'cluster/models/deletions.Services': '4c98439065581e3ae31255731b993137e3a7e7a52f14af8150943e6e997b8f3d',
   'cluster/models/deletions.Renamer': '00551aa938cac11f4851803bc1b683e0a29212b13ca14ec99e3af7e6af27bf84',
   'cluster/models/drbd.FencePeerHandler': '835e8902faa0485203362c281587c7b3d75b5f5dae352746e611b5d8506d7cfc',

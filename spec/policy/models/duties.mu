@@ -1,13 +1,12 @@
 /// What a transition has to do, beside the rules that it must not break. Like those, they share no code with the scheduler.
 
-use policy/cib: ParameterChange
 use policy/models/facts: Fact
 use policy/models/plans: PlannedAction
-use policy/models/rules: ActiveCopy, Execution, actionsOf, fencedNodes, leaves, nodesOf, states, waitsFor
+use policy/models/rules: Execution, actionsOf, fencedNodes, leaves, nodesOf, states, waitsFor
 use policy/models/status: clusterNodes
 use policy/ocf: exitError, exitOk, exitUnknown, taskMigrateFrom, taskMigrateTo, taskMonitor, taskStart
 use policy/scores: infinity
-use policy/state: Task, promoted, stopped, unknown
+use policy/state: Task, promoted, stopped
 
 fn has(e: Execution, action: PlannedAction): bool = action in e.earlier
 fn isActivated(e: Execution, name: text, node: text): bool =

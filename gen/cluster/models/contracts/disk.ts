@@ -254,7 +254,7 @@ function onReadyToExit(x: AnyDiskWork): void {
 
 function onStart(x: AnyDiskWork): void {
   const { state } = x
-  const found = itemAt(state.versions, Math.min(state.survivor, size(state.versions) - 1), '62:17')
+  const found = itemAt(state.versions, Math.min(state.survivor, size(state.versions) - 1), '61:17')
   state.survivor = x.wrote(7, 0)
   state.versions = x.wrote(8, List.of<DiskContents>(found))
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: found.stored }))
@@ -317,16 +317,16 @@ function onAnswerDisk(x: AnyDiskWork, { positive }: AnswerDisk): void {
     $oneOf(
       toSet(
         new List<number>(
-          indices(state.questions).items.filter(i => mayBeNext(state.questions, itemAt(state.questions, i, '94:79'))),
+          indices(state.questions).items.filter(i => mayBeNext(state.questions, itemAt(state.questions, i, '93:79'))),
         ),
       ),
-      '94:15',
+      '93:15',
     ),
   )
-  const one = itemAt(state.questions, state.chosen, '95:15')
+  const one = itemAt(state.questions, state.chosen, '94:15')
   state.questions = x.wrote(
     14,
-    concat(take(state.questions, state.chosen), drop(state.questions, int(state.chosen + 1, '96:60'))),
+    concat(take(state.questions, state.chosen), drop(state.questions, int(state.chosen + 1, '95:60'))),
   )
   state.chosen = x.wrote(15, 0)
   state.isWriting = x.wrote(16, false)
@@ -349,7 +349,7 @@ function onAnswers(x: AnyDiskWork): void {
 
 function chooseSurvivor(x: AnyDiskWork): void {
   const { state } = x
-  state.survivor = x.wrote(0, $oneOf(toSet(indices(state.versions)), '60:42'))
+  state.survivor = x.wrote(0, $oneOf(toSet(indices(state.versions)), '59:42'))
 }
 
 function write(x: AnyDiskWork, now: DiskContents): void {
@@ -375,7 +375,7 @@ function forgetBefore(x: AnyDiskWork, version: number): void {
   state.questions = x.wrote(
     6,
     new List<OpenQuestion>(
-      state.questions.items.map(one => alter(one, { version: Math.max(0, int(one.version - version, '113:46')) })),
+      state.questions.items.map(one => alter(one, { version: Math.max(0, int(one.version - version, '112:46')) })),
     ),
   )
 }
@@ -397,15 +397,9 @@ function latestContents({ state }: AnyDiskReading): DiskContents {
   return itemAt(state.versions, size(state.versions) - 1, '52:39')
 }
 
-/** The epochs of the configuration and of the committed revision that every restart finds. */
-function savedEpoch({ state }: AnyDiskReading): number {
-  const it = itemAt(state.versions, 0, '54:29').stored
-  if (it !== null) return itemAt(it.current.lineage, 0, '54:65').epoch
-  return 0
-}
-
+/** The epoch of the committed revision that every restart finds. */
 function savedCommitted({ state }: AnyDiskReading): number {
-  const it = itemAt(state.versions, 0, '55:33').commit
+  const it = itemAt(state.versions, 0, '54:33').commit
   if (it !== null) return it.committed.epoch
   return 0
 }
@@ -417,26 +411,26 @@ const settings: Settings<AnyDiskConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 60, column: 30, text: 'survivor := oneOf(indices(versions))', field: 'survivor' },
-  /* 1 */ { kind: 'when', file, line: 74, column: 10, text: 'now != latestContents()', reason: 'nothing has changed' },
-  /* 2 */ { kind: 'assign', file, line: 75, column: 5, text: 'versions := append(if isWriting then take(versions, size(versions) - 1) else versions, now)', field: 'versions' },
-  /* 3 */ { kind: 'assign', file, line: 76, column: 5, text: 'isWriting := true', field: 'isWriting' },
-  /* 4 */ { kind: 'assign', file, line: 85, column: 5, text: 'questions := append(questions, OpenQuestion(question, size(versions) - 1))', field: 'questions' },
-  /* 5 */ { kind: 'assign', file, line: 112, column: 5, text: 'versions := drop(versions, version)', field: 'versions' },
-  /* 6 */ { kind: 'assign', file, line: 113, column: 5, text: 'questions := [one with { version: max(0, one.version - version) } for one in questions]', field: 'questions' },
-  /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'survivor := 0', field: 'survivor' },
-  /* 8 */ { kind: 'assign', file, line: 64, column: 5, text: 'versions := [found]', field: 'versions' },
-  /* 9 */ { kind: 'if', file, line: 68, column: 8, text: 'found.names != {}' },
-  /* 10 */ { kind: 'assign', file, line: 71, column: 16, text: 'isWriting := false', field: 'isWriting' },
-  /* 11 */ { kind: 'assign', file, line: 72, column: 18, text: 'isWriting := false', field: 'isWriting' },
-  /* 12 */ { kind: 'when', file, line: 93, column: 10, text: 'questions != []', reason: 'nothing waits for the disk' },
-  /* 13 */ { kind: 'assign', file, line: 94, column: 5, text: 'chosen := oneOf([i for i in indices(questions) where mayBeNext(questions, questions[i])])', field: 'chosen' },
-  /* 14 */ { kind: 'assign', file, line: 96, column: 5, text: 'questions := take(questions, chosen) + drop(questions, chosen + 1)', field: 'questions' },
-  /* 15 */ { kind: 'assign', file, line: 97, column: 5, text: 'chosen := 0', field: 'chosen' },
-  /* 16 */ { kind: 'assign', file, line: 98, column: 5, text: 'isWriting := false', field: 'isWriting' },
-  /* 17 */ { kind: 'if', file, line: 100, column: 8, text: 'positive and not one.question is HasSpace(_)' },
-  /* 18 */ { kind: 'assign', file, line: 105, column: 5, text: 'questions := []', field: 'questions' },
-  /* 19 */ { kind: 'assign', file, line: 106, column: 5, text: 'isWriting := false', field: 'isWriting' },
+  /* 0 */ { kind: 'assign', file, line: 59, column: 30, text: 'survivor := oneOf(indices(versions))', field: 'survivor' },
+  /* 1 */ { kind: 'when', file, line: 73, column: 10, text: 'now != latestContents()', reason: 'nothing has changed' },
+  /* 2 */ { kind: 'assign', file, line: 74, column: 5, text: 'versions := append(if isWriting then take(versions, size(versions) - 1) else versions, now)', field: 'versions' },
+  /* 3 */ { kind: 'assign', file, line: 75, column: 5, text: 'isWriting := true', field: 'isWriting' },
+  /* 4 */ { kind: 'assign', file, line: 84, column: 5, text: 'questions := append(questions, OpenQuestion(question, size(versions) - 1))', field: 'questions' },
+  /* 5 */ { kind: 'assign', file, line: 111, column: 5, text: 'versions := drop(versions, version)', field: 'versions' },
+  /* 6 */ { kind: 'assign', file, line: 112, column: 5, text: 'questions := [one with { version: max(0, one.version - version) } for one in questions]', field: 'questions' },
+  /* 7 */ { kind: 'assign', file, line: 62, column: 5, text: 'survivor := 0', field: 'survivor' },
+  /* 8 */ { kind: 'assign', file, line: 63, column: 5, text: 'versions := [found]', field: 'versions' },
+  /* 9 */ { kind: 'if', file, line: 67, column: 8, text: 'found.names != {}' },
+  /* 10 */ { kind: 'assign', file, line: 70, column: 16, text: 'isWriting := false', field: 'isWriting' },
+  /* 11 */ { kind: 'assign', file, line: 71, column: 18, text: 'isWriting := false', field: 'isWriting' },
+  /* 12 */ { kind: 'when', file, line: 92, column: 10, text: 'questions != []', reason: 'nothing waits for the disk' },
+  /* 13 */ { kind: 'assign', file, line: 93, column: 5, text: 'chosen := oneOf([i for i in indices(questions) where mayBeNext(questions, questions[i])])', field: 'chosen' },
+  /* 14 */ { kind: 'assign', file, line: 95, column: 5, text: 'questions := take(questions, chosen) + drop(questions, chosen + 1)', field: 'questions' },
+  /* 15 */ { kind: 'assign', file, line: 96, column: 5, text: 'chosen := 0', field: 'chosen' },
+  /* 16 */ { kind: 'assign', file, line: 97, column: 5, text: 'isWriting := false', field: 'isWriting' },
+  /* 17 */ { kind: 'if', file, line: 99, column: 8, text: 'positive and not one.question is HasSpace(_)' },
+  /* 18 */ { kind: 'assign', file, line: 104, column: 5, text: 'questions := []', field: 'questions' },
+  /* 19 */ { kind: 'assign', file, line: 105, column: 5, text: 'isWriting := false', field: 'isWriting' },
 ]
 
 const rules: Rules<AnyDiskConfig, AnyDiskState> = {
@@ -503,7 +497,7 @@ export const AnyDisk: Machine<AnyDiskConfig, AnyDiskState, {
     KeptNamesLoadedShape,
   ],
   sites,
-  choosesAt: 'spec/cluster/models/contracts/disk.mu:94',
+  choosesAt: 'spec/cluster/models/contracts/disk.mu:93',
   rules,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

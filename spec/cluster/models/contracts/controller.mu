@@ -11,9 +11,9 @@ use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, SoundPlans, recove
 use cluster/replication: Replicator
 use cluster/replication/storage: DiskChanged
 use cluster/stacks: ControllerWords
-use cluster/models/abstract-ring: DaemonExited, Divide, FailCall, Gone, Kill, Mend, Part, Revote, RoomPort, Rooms, Tear,
+use cluster/models/abstract-ring: DaemonExited, Divide, FailCall, Gone, Kill, Mend, Part, Revote, RoomPort, Rooms,
   Unplug
-use cluster/models/cibs: bare, monitored, monitoredByRole, promotable, sized, frozen
+use cluster/models/cibs: bare, monitored, promotable, sized, frozen
 use cluster/models/commits: NoRevival
 use cluster/models/contracts/agents: EndCall, TakeEffect, endings
 use cluster/models/contracts/disk: AnswerDisk, AnyDisk

@@ -50,8 +50,7 @@ machine AnyDisk {
   timer answers = 1s
 
   fn latestContents(): DiskContents = versions[size(versions) - 1]
-  /// The epochs of the configuration and of the committed revision that every restart finds.
-  fn savedEpoch(): int = if versions[0].stored is Some(it) then it.current.lineage[0].epoch else 0
+  /// The epoch of the committed revision that every restart finds.
   fn savedCommitted(): int = if versions[0].commit is Some(it) then it.committed.epoch else 0
 
   on Kill { chooseSurvivor() }

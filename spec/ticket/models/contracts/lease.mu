@@ -1,7 +1,7 @@
 /// The contracts between `Ticket` and `RegistryMembers`: the lease, and the member list. Each is one predicate. A model of its provider
 /// has it as an invariant. A model of the other machine offers every change, and has the predicate as a bound.
 
-use ticket/members/signals: Electorate, ElectorateChanged, LeaseFacts, CheckLease, LeaseChecked, KnownPeer, Basis
+use ticket/members/signals: Electorate, ElectorateChanged, LeaseFacts, CheckLease, LeaseChecked, KnownPeer
 use ticket/messages: Heartbeat
 
 /// What a member has at the boundary. `lease` lists the voters by which it holds a lease. It `backs` the sites whose request it was
