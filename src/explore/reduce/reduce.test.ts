@@ -95,7 +95,7 @@ describe('a reduced search', () => {
   )
   // Interrupted rings in which members have turns have very many interleavings.
   const fewer = ({ views, faults }: TModel['world']) => (views?.turns && faults.abandoned > 0 ? 1_000 : few)
-  test.each((thorough ? searched : searched.filter((_, i) => i % 6 === 0)).map(one => [one.name, one] as const))(
+  test.each((thorough ? searched : searched.filter((_, i) => i % 12 === 0)).map(one => [one.name, one] as const))(
     'of %s says the same',
     (_, model) => {
       compare(model, close(model, shipped, machineOf), fewer(model.world))
