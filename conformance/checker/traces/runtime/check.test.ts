@@ -152,9 +152,11 @@ test('a plan may fail if it does so in the replay too', () => {
 })
 
 const begins: Step = { seen: [{ kind: 'saveBegan' }] }
-const asks: Step = { ...changes, signals: [{ kind: 'AwaitSave', owner: 'Executor', number: 1 }] }
-const told = (stored: boolean): Step => ({
-  input: { kind: 'signal', signal: { kind: 'SaveEnded', owner: 'Executor', number: 1, stored } },
+const question = (number: number) => ({ kind: 'AwaitSave', owner: 'Executor', number })
+const asks: Step = { ...changes, signals: [question(1)] }
+const asksTwice: Step = { ...changes, signals: [question(1), question(2)] }
+const told = (stored: boolean, number = 1): Step => ({
+  input: { kind: 'signal', signal: { kind: 'SaveEnded', owner: 'Executor', number, stored } },
 })
 
 test.each([
@@ -162,6 +164,9 @@ test.each([
   ['awaited', undefined, [asks, begins, { seen: [{ kind: 'saveFailed' }] }, told(false)]],
   ['awaited', 'savedFirst', [asks, begins, told(true)]],
   ['awaited', 'savedFirst', [changes, { ...begins, ...asks }, { seen: [save, { kind: 'saveBegan' }] }, told(true)]],
+  ['awaited', undefined, [asksTwice, begins, { seen: [save] }, told(true, 1), told(true, 2)]],
+  ['awaited', 'savedFirst', [asksTwice, begins, { seen: [save] }, told(true, 2)]],
+  ['awaited', 'savedFirst', [asks, begins, { seen: [save] }, told(true), told(true)]],
   ['awaited', 'saved', [changes, {}]],
   ['beforeSends', undefined, [changes, { ...begins, ...sends }, {}, { seen: [save, send(2)] }]],
   ['beforeSends', undefined, [{ seen: [{ kind: 'unsaved' }] }, { seen: [save, send(2)] }, {}]],
