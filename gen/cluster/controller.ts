@@ -43,7 +43,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
@@ -77,6 +76,8 @@ import type { PlanOutcome } from '../cluster/controller/failed-plans.ts'
 import {
   type AbandonPlan,
   AbandonPlanShape,
+  type AbandonReason,
+  AbandonReasonShape,
   type DelayedPlan,
   DelayedPlanShape,
   type PlanArrived,
@@ -152,6 +153,7 @@ import {
 } from '../cluster/gate/roles.ts'
 import { type RolesDropped, RolesDroppedShape, holdersOfTicket, unprovenHolders } from '../cluster/gate/unproven.ts'
 import { isMonitorEntry, lastAction, mayRun } from '../cluster/history-entries.ts'
+import { type StateMayBeOutdated, StateMayBeOutdatedShape } from '../cluster/inheritance.ts'
 import {
   type GrantInDoubt,
   GrantInDoubtShape,
@@ -205,6 +207,8 @@ import {
   GraceRenewedShape,
   type Inherited,
   InheritedShape,
+  type Knowledge,
+  KnowledgeShape,
   type Loaded,
   LoadedShape,
   type MemberStatus,
@@ -251,6 +255,7 @@ import {
   ShutdownEscalatedShape,
   type ShutdownLock,
   ShutdownLockShape,
+  type StateAge,
   type StateSetAside,
   StateSetAsideShape,
   type SubmitRequest,
@@ -262,6 +267,7 @@ import {
   type TicketsChanged,
   TicketsChangedShape,
   booleanValue,
+  noKnowledge,
   nodesBeingRebooted,
   ringNodesOf,
   satellitesOf,
@@ -403,6 +409,7 @@ import {
   fallbackProtocol,
   gateProtocol,
   identityProtocol,
+  oneReportProtocol,
   protocolVersion,
   rivalsProtocol,
   rolesProtocol,
@@ -417,6 +424,7 @@ import {
   type Deletion,
   DeletionShape,
   type History,
+  type NodeEntry,
   type OpHistoryEntry,
   type Ticket,
 } from '../policy/cib.ts'
@@ -430,7 +438,7 @@ import {
   taskPromote,
   taskStart,
 } from '../policy/ocf.ts'
-import { started, stopped } from '../policy/state.ts'
+import { type SchedulerState, started, stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import { longestStall } from '../totem/delivery-queue.ts'
@@ -457,15 +465,24 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * on disk: it is rebuilt from the members' reports on each new ring (a ring is one corosync membership).
  *
  * Messages. Members exchange `ControllerMessage`s: `Announce` multicasts one, and `Announced` delivers it. The controller's main
- * messages are `StateReport` (a member's status report), `OperationResult` (the result of an operation) and `Fenced` (the result of
+ * messages are `StatusReport` (a member's status report), `OperationResult` (the result of an operation) and `Fenced` (the result of
  * fencing). `cluster/messages` declares them, and the signals shared with the other machines of a node: `cluster/replication`
  * (configuration and requests), `cluster/leases` (tickets), `cluster/attributes`, `cluster/fence-scheduler`, `cluster/executor` and
  * `cluster/remote-nodes`.
  *
- * This file holds the state, and dispatches delivered messages. The rest of the machine is in `cluster/controller/`:
+ * This file dispatches delivered messages. Each part in `cluster/controller/` declares its variables, and no other part assigns them. A
+ * *replicated* variable is the same on all acting members at the same point of the order, and a *local* one is this member's own.
+ * `cluster/older-protocols/` holds what only a ring with an earlier release needs.
  *
+ * - `replica`: holds the CIB with status.
  * - `status-exchange`: rebuilds the status on a new ring.
- * - `results`: records the results of operations and fencing.
+ * - `sightings`: remembers on which rings the absent nodes may have started resources.
+ * - `inherited`: looks for the resources of the previous daemon.
+ * - `histories`: changes the nodes' resource histories.
+ * - `results`: records the results of operations.
+ * - `fencing`: requests fencing, and records its results.
+ * - `migrations`: tracks live migrations.
+ * - `vacancy`: reports when the resources of a revoked ticket have stopped.
  * - `replanning`: plans again when `cluster/planner` says so.
  * - `activation`: passes each start, promotion and migration through `cluster/gate`.
  * - `roles`: remembers for the gate the highest role that each instance may have.
@@ -483,7 +500,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * A normal run:
  *
  * 1. A new ring is installed (`Regular`). The controller drops its transition and enters `Waiting`.
- * 2. Replication gives all members the same configuration (`Synchronized`). Each member multicasts its resource history in `StateReport`.
+ * 2. Replication gives all members the same configuration (`Synchronized`). Each member multicasts its resource history in `StatusReport`.
  * 3. When all reports are delivered, `buildStatus` builds the status from them and enters `Acting`. An absent node is unclean unless a
  * member knows that it shut down or was fenced.
  * 4. `computeTransition` gets the `Step`s of a transition from the planner. `advance` fires each step whose predecessors have
@@ -537,23 +554,21 @@ const Replica$ = maker<Replica>('place', 'cluster')
 const FirstCib$ = maker<FirstCib>('kind', 'cluster')
 const StartupTimeout$ = maker<ControllerMessage>('kind')
 const Announce$ = maker<Announce>('kind', 'word')
-const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const TargetRuns$ = maker<TargetRuns>('kind', 'node')
 const NodelistShared$ = maker<NodelistShared>('kind', 'snapshot', 'from')
 const OperationResult$ = maker<ControllerMessage>('kind', 'job', 'ending')
 const RebootReported$ = maker<ControllerMessage>('kind', 'ring', 'node')
 const RebootOver$ = maker<ControllerMessage>('kind', 'node')
-const ClockTick$ = maker<ControllerMessage>('kind', 'now')
 const NodelistReport$ = maker<ControllerMessage>('kind', 'snapshot')
 const Reappeared$ = maker<Reappeared>('kind', 'node')
 const RequestShutdown$ = maker<ClusterRequest>('kind')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 const TimeReached$ = maker<ControllerMessage>('kind', 'ring', 'reading')
+const ClockTick$ = maker<ControllerMessage>('kind', 'now')
 const PauseOver$ = maker<ControllerMessage>('kind')
 const RenewRing$ = maker<RenewRing>('kind')
 const WatchGrants$ = maker<WatchGrants>('kind')
-const CanPlan$ = maker<ControllerMessage>('kind', 'ring', 'able')
 const MemberStatus$ = maker<MemberStatus>(
   'quorate',
   'fresh',
@@ -567,61 +582,77 @@ const MemberStatus$ = maker<MemberStatus>(
   'absences',
   'seen',
 )
-const InDoubt$ = maker<ControllerMessage>('kind', 'ring', 'resources')
-const StateReport$ = maker<ControllerMessage>('kind', 'ring', 'report')
-const Execute$ = maker<Execute>('kind', 'job', 'action')
+const StatusReport$ = maker<ControllerMessage>('kind', 'ring', 'report', 'knowledge')
+const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const NodesDown$ = maker<NodesDown>('kind', 'nodes')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const HasQuorum$ = maker<ControllerMessage>('kind', 'now')
+const ResetFailCounts$ = maker<Directive>('kind', 'name')
+const DropHistory$ = maker<Directive>('kind', 'name')
+const ApplyCleanup$ = maker<Directive>('kind', 'cleanup', 'names')
+const Execute$ = maker<Execute>('kind', 'job', 'action')
+const CancelJob$ = maker<Directive>('kind', 'job')
+const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
+const MarkUnfenced$ = maker<Directive>('kind')
 const RunOperation$ = maker<StepCommand>('kind', 'host', 'job')
-const PseudoAction$ = maker<StepCommand>('kind')
+const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
+const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
 const Dismiss$ = maker<Directive>('kind')
 const FencedAlive$ = maker<FencedAlive>('kind')
 const FenceNode$ = maker<StepCommand>('kind', 'host', 'action')
-const MarkUnfenced$ = maker<Directive>('kind')
+const PseudoAction$ = maker<StepCommand>('kind')
+const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
 const StillRunning$ = maker<ControllerMessage>('kind', 'ring', 'fencer')
-const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
-const ApplyCleanup$ = maker<Directive>('kind', 'cleanup', 'names')
 const SatellitesExpected$ = maker<SatellitesExpected>('kind', 'satellites', 'unclean', 'acting', 'wait', 'redefined')
 const GraceRenewed$ = maker<GraceRenewed>('kind', 'satellites')
 const CommandSatellite$ = maker<CommandSatellite>('kind', 'node', 'directive')
-const Carryover$ = maker<Carryover>('time', 'locks')
-const CarriedOver$ = maker<ControllerMessage>('kind', 'ring', 'carryover')
+const Departing$ = maker<Departing>('kind', 'vacant')
+const Barrier$ = maker<ClusterRequest>('kind')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 const ReadClock$ = maker<ReadClock>('kind')
 const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 const ActivationRefused$ = maker<ActivationRefused>('kind', 'node', 'job', 'refusal')
 const RefusedAction$ = maker<RefusedAction>('node', 'job', 'refusal')
 const ActiveWhileIsolated$ = maker<Refusal>('kind')
-const NeverQuorate$ = maker<ControllerMessage>('kind', 'ring')
 const Slot$ = maker<Slot>('node', 'number')
-const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
-const RolesKnown$ = maker<ControllerMessage>('kind', 'ring', 'report')
-const RolesDropped$ = maker<RolesDropped>('kind', 'resource', 'nodes')
 const ConfirmationDecided$ = maker<ConfirmationDecided>('kind', 'confirmation', 'instances', 'objection', 'origin')
 const TicketHeldBack$ = maker<TicketHeldBack>('kind', 'ticket', 'resource', 'nodes')
-const DeletionsKnown$ = maker<ControllerMessage>('kind', 'ring', 'deletions')
 const DigestedStep$ = maker<DigestedStep>('command', 'after')
 const PlanDigest$ = maker<ControllerMessage>('kind', 'ring', 'digest')
 const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
 const Computed$ = maker<PlanOutcome>('kind', 'plan')
 const PlanFailed$ = maker<PlanFailed>('kind', 'error')
+const CanPlan$ = maker<ControllerMessage>('kind', 'ring', 'able')
 const FallbackBegun$ = maker<FallbackBegun>('kind', 'fenced')
 const AbandonPlan$ = maker<AbandonPlan>('kind')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterChanged$ = maker<RosterChanged>('kind', 'roster')
-const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
-const TicketStopped$ = maker<TicketStopped>('kind', 'ticket')
 const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster', 'place', 'deferred')
 const BeginJob$ = maker<Directive>('kind', 'job', 'action', 'fatal')
-const CancelJob$ = maker<Directive>('kind', 'job')
-const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
-const Departing$ = maker<Departing>('kind', 'vacant')
-const Barrier$ = maker<ClusterRequest>('kind')
-const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
-const ResetFailCounts$ = maker<Directive>('kind', 'name')
-const DropHistory$ = maker<Directive>('kind', 'name')
+const InDoubt$ = maker<ControllerMessage>('kind', 'ring', 'resources')
+const CarriedOver$ = maker<ControllerMessage>('kind', 'ring', 'carryover')
+const NeverQuorate$ = maker<ControllerMessage>('kind', 'ring')
+const RolesKnown$ = maker<ControllerMessage>('kind', 'ring', 'report')
+const DeletionsKnown$ = maker<ControllerMessage>('kind', 'ring', 'deletions')
+const StateReport$ = maker<ControllerMessage>('kind', 'ring', 'report')
+const RolesDropped$ = maker<RolesDropped>('kind', 'resource', 'nodes')
+const Carryover$ = maker<Carryover>('time', 'locks')
+const Knowledge$ = maker<Knowledge>('doubted', 'carryover', 'roles', 'deletions', 'neverQuorate', 'canPlan', 'stateAge')
+const Request$ = maker<Request>(
+  'name',
+  'action',
+  'timeout',
+  'delay',
+  'barred',
+  'succeeded',
+  'undelayed',
+  'restoring',
+  'othersTried',
+  'needsConsent',
+)
 const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory', 'roles')
+const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
 const PlanInput$ = maker<PlanInput>(
   'cluster',
   'protocol',
@@ -638,18 +669,6 @@ const PlanInput$ = maker<PlanInput>(
   'locks',
   'pausedPromotions',
   'memory',
-)
-const Request$ = maker<Request>(
-  'name',
-  'action',
-  'timeout',
-  'delay',
-  'barred',
-  'succeeded',
-  'undelayed',
-  'restoring',
-  'othersTried',
-  'needsConsent',
 )
 
 export type ControllerPhase = 'Waiting' | 'Acting'
@@ -684,158 +703,186 @@ export interface ControllerConfig {
 export interface ControllerState {
   readonly phase: ControllerPhase
   /**
-   * For each node, the sequence number of the last ring on which it may have started a resource (see `cluster/peers`).
+   * Local. For each node, the sequence number of the last ring on which it may have started a resource (see `cluster/peers`).
    */
   readonly seen: SortedMap<NodeId, number>
+  /** Replicated. */
   readonly deletions: SortedSet<Deletion>
-  /** This member's copy of the CIB with status. In `Acting` it is the same on all members at the same `place`. */
+  /** Replicated. This member's copy of the CIB with status. */
   readonly replica: Replica
-  /** For each node, the sequence number of the ring from which the replica's information about it dates. */
-  readonly asOf: SortedMap<NodeId, number>
-  /** The version of the controllers' protocol that the current ring uses. */
-  readonly ringProtocol: number
-  /** The current ring. */
+  /** Replicated. The current ring. */
   readonly ring: Ring
-  /** Its members; empty during a transitional configuration. */
+  /** Replicated. The members of that ring. It is empty during a transitional configuration. */
   readonly members: SortedSet<NodeId>
+  /** Replicated. The version of the controllers' protocol that the current ring uses. */
+  readonly ringProtocol: number
   /**
-   * The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
+   * Replicated. The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see
+   * `withoutConsumedFields`).
+   */
+  readonly reports: SortedMap<NodeId, MemberStatus>
+  /** Replicated. The rest of those reports, until `buildStatus`. */
+  readonly knowledge: SortedMap<NodeId, Knowledge>
+  /**
+   * Local. The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
    */
   readonly quorate: boolean
   /**
-   * This daemon has not yet been part of a cluster that has finished its startup wait for absent nodes (see `joining`).
+   * Local. This daemon has not yet been part of a cluster that has finished its startup wait for absent nodes (see `joining`).
    */
   readonly fresh: boolean
-  /** The sequence number of this daemon's first ring with other nodes, or 0. It identifies the incarnation. */
+  /** Local. The sequence number of this daemon's first ring with other nodes, or 0. It identifies the incarnation. */
   readonly since: number
   /**
-   * This node's resource history. It records results at once, before their delivery, and is the source of the next report.
-   */
-  readonly own: NodeHistory
-  /** The probes from `Inherited` whose resources have had no operation yet. */
-  readonly inherited: SortedMap<Job, boolean>
-  /** The machine has not been reset since some of them were active. */
-  readonly survived: boolean
-  /** `ResetUnproven` has come, and has not been reported yet. */
-  readonly resetUnproven: boolean
-  /**
-   * The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see `withoutConsumedFields`).
-   */
-  readonly reports: SortedMap<NodeId, MemberStatus>
-  /** Nodes that this node has fenced, until the result is delivered or included in a report. */
-  readonly fenced: SortedSet<NodeId>
-  /** The transition has completed this node's shutdown. */
-  readonly released: boolean
-  /**
-   * The nodes that this node's fencer may be rebooting, each with the sequence number of the ring on which it called the device.
-   */
-  readonly rebooting: SortedMap<NodeId, number>
-  /** The latest transient attributes from `AttributesChanged`. */
-  readonly attributes: SortedMap<NodeId, SortedMap<string, AttributeValue>>
-  /**
-   * Resources that a live migration may have left active on a node whose history does not show it (see `cluster/migration`).
-   */
-  readonly doubted: SortedSet<string>
-  /** The union of the `InDoubt` messages on a new ring, which becomes `doubted` in `buildStatus`. */
-  readonly doubts: SortedSet<string>
-  /** The unfinished steps of the current transition, by id. */
-  readonly steps: SortedMap<number, Step>
-  /** An index of `steps`. `index.flying` holds the operations in flight. */
-  readonly index: StepIndex
-  /** Steps that may have become unblocked since `takeReady` last ran. */
-  readonly due: SortedSet<number>
-  /** For each host, the unblocked steps that wait for a free slot in its `window`. */
-  readonly backlog: SortedMap<number, List<number>>
-  /** The transition is aborted, or none has been computed yet. */
-  /** aborted */ readonly stale: boolean
-  /** Steps that are executed even after an abort: notifications, and the second half of a live migration. */
-  /** unabortableSteps */ readonly lasting: SortedSet<number>
-  /** Steps that complete a restart although attributes have aborted the transition (see `cluster/restarts`). */
-  readonly restarting: SortedSet<number>
-  /** The source and target of each migration step. */
-  readonly routes: SortedMap<number, Route>
-  /** A migration may still arrive from an unclean node that this transition does not fence. */
-  readonly exposed: boolean
-  /**
-   * Another transition must follow this one, for example because it has only the urgent steps after the loss of a ticket.
-   */
-  readonly partial: boolean
-  /** The transition is partial, has fencing and notifications, and has completed no other action yet. */
-  readonly onlyNotified: boolean
-  /**
-   * The cluster is starting, and computes no transition until all nodes have joined or `StartupTimeout` is delivered.
+   * Replicated. The cluster is starting, and computes no transition until all nodes have joined or `StartupTimeout` is delivered.
    */
   /** awaitingNodes */ readonly waits: boolean
-  /** The transition's `priority-fencing-delay` for each host, in seconds. */
+  /** Local. For each node, the sequence number of the ring from which the replica's information about it dates. */
+  readonly asOf: SortedMap<NodeId, number>
+  /** Local. `StateMayBeOutdated` has come, so `seen` may lack the last rings of the previous daemon. */
+  readonly mayBeOutdated: boolean
+  /** Local. The members that have been with this node on every ring since it last recorded a newcomer. */
+  readonly companions: SortedSet<NodeId>
+  /** Local. The sequence number of that ring, until the record is saved. */
+  readonly unsavedSighting: number | null
+  /** Local. Quorum has come after this node's report, and is announced when the save has ended. */
+  readonly quorumAwaitsSave: boolean
+  /** Local. This node's report is sent when the save has ended. */
+  readonly reportAwaitsSave: boolean
+  /** Local. The probes from `Inherited` whose resources have had no operation yet. */
+  readonly inherited: SortedMap<Job, boolean>
+  /** Local. The machine has not been reset since some of them were active, and that has not been reported yet. */
+  readonly survived: boolean
+  /** Local. `ResetUnproven` has come, and has not been reported yet. */
+  readonly resetUnproven: boolean
+  /**
+   * Local. This node's resource history. It records results at once, before their delivery, and is the source of the next report.
+   */
+  readonly own: NodeHistory
+  /** Local. Nodes that this node has fenced, until the result is delivered or included in a report. */
+  readonly fenced: SortedSet<NodeId>
+  /** Replicated. The transition's `priority-fencing-delay` for each host, in seconds. */
   readonly delays: SortedMap<number, number>
-  /** The fence devices that this node may not use, according to the transition. */
-  readonly barred: SortedSet<string>
-  /** An attempt to unfence a node has failed on this ring. */
+  /** Replicated. An attempt to unfence a node has failed on this ring. */
   readonly unfencingFailed: boolean
   /**
-   * An attempt to fence has failed after the loss of a ticket with `loss-policy=fence`, and fencing has been needed ever since.
+   * Replicated. An attempt to fence has failed after the loss of a ticket with `loss-policy=fence`, and fencing has been needed ever
+   * since.
    */
   readonly deadManFailed: boolean
-  /** The requests last passed to the fence scheduler, by target. */
+  /** Local. The fence devices that this node may not use, according to the transition. */
+  readonly barred: SortedSet<string>
+  /** Local. The requests last passed to the fence scheduler, by target. */
   readonly fencing: SortedMap<NodeId, Request>
-  /** For each ticket that was revoked or put on standby, whether its dependent resources have stopped. */
+  /**
+   * Replicated. Resources that a live migration may have left active on a node whose history does not show it (see `cluster/migration`).
+   */
+  readonly doubted: SortedSet<string>
+  /** Replicated. The source and target of each migration step. */
+  readonly routes: SortedMap<number, Route>
+  /**
+   * Replicated. A migration may still arrive from an unclean node that this transition does not fence, so no node can shut down cleanly.
+   */
+  readonly exposed: boolean
+  /** Replicated. For each ticket that was revoked or put on standby, whether its dependent resources have stopped. */
   readonly vacant: SortedMap<string, boolean>
-  /** The node id of each host that is a satellite. */
+  /**
+   * Local. The nodes that this node's fencer may be rebooting, each with the sequence number of the ring on which it called the device.
+   */
+  readonly rebooting: SortedMap<NodeId, number>
+  /** Replicated. The latest transient attributes from `AttributesChanged`. */
+  readonly attributes: SortedMap<NodeId, SortedMap<string, AttributeValue>>
+  /** Replicated. The node id of each host that is a satellite. */
   readonly remotes: SortedMap<number, NodeId>
-  /** Transitions are suspended until `Proceed`, because the state of some satellites is not settled. */
+  /** Replicated. Transitions are suspended until `Proceed`, because the state of some satellites is not settled. */
   /** awaitingSatellites */ readonly held: boolean
-  /** Satellites in their grace period, without which transitions continue. */
+  /** Replicated. Satellites in their grace period, without which transitions continue. */
   /** inGracePeriod */ readonly unheard: SortedSet<NodeId>
-  /** The members that have been with this node on every ring since it last recorded a newcomer. */
-  readonly companions: SortedSet<NodeId>
-  /** The sequence number of that ring, until the record is saved. */
-  readonly unsavedSighting: number | null
-  /** Quorum has come after this node's report, and is announced when the save has ended. */
-  readonly quorumAwaitsSave: boolean
-  readonly reportAwaitsSave: boolean
-  /** The cluster's time: the last reading that was delivered. */
+  /** Local. The transition has completed this node's shutdown. */
+  readonly released: boolean
+  /** Replicated. The cluster's time: the last reading that was delivered. */
   readonly time: LocalTime | null
+  /** Replicated. The shutdown locks, by resource. */
   readonly locks: SortedMap<string, ShutdownLock>
-  /** What the members have brought to a new ring, until its status is built. */
-  readonly carried: SortedMap<NodeId, Carryover>
-  /** Transitions are suspended until `TimeReached`. */
+  /** Replicated. Transitions are suspended until `TimeReached`. */
   readonly awaitingTime: boolean
-  /** The time at which the next failure of the current transition expires. */
+  /** Replicated. The time at which the next failure of the current transition expires. */
   readonly nextExpiry: number | null
   /**
-   * For each node, the dates that `notBackdated` has given its failures, each with the date that the node had reported.
+   * Replicated. For each node, the dates that `notBackdated` has given its failures, each with the date that the node had reported.
    */
   readonly postdated: SortedMap<NodeId, SortedMap<number, number>>
-  /** It lasts until the pause ends, the configuration changes or the recheck interval is over. */
-  readonly pausedPromotions: SortedMap<string, SortedSet<NodeId>>
-  /** This daemon has been in a quorate ring. */
-  readonly hadQuorum: boolean
-  /** The members that have sent `NeverQuorate` on this ring, until it has quorum. */
-  readonly neverQuorate: SortedSet<NodeId>
-  readonly memory: GateMemory
-  /** The steps of the current transition that the gate has refused. */
-  readonly refusals: List<RefusedAction>
-  /** How many transitions with a refusal have directly preceded this one. */
-  readonly retriesAfterRefusal: number
-  /** Fence devices end with their daemon, and have no records. */
-  readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>
-  /** The `RolesKnown` messages on a new ring, until `buildStatus`. */
-  readonly roleReports: SortedMap<NodeId, RoleReport>
-  /** `ResetUnproven` has come, and the other members may know of roles on this node that its state folder lacks. */
-  readonly mayHaveForgotten: boolean
-  /** For each other member, the digests that it has yet to send, oldest first. */
-  readonly expectedDigests: SortedMap<NodeId, List<string>>
-  /** The first member whose digest differed. */
-  readonly dissenter: NodeId | null
-  /** This member's last attempt to plan has failed. */
-  readonly planFailed: boolean
-  /** The members that have reported on this ring that they cannot plan. */
-  readonly unableToPlan: SortedSet<NodeId>
   /**
-   * The steps are the fallback's. Like the probes for a migration, they belong to no graph, but they settle no doubt.
+   * Replicated. Another transition must follow this one, for example because it has only the urgent steps after the loss of a ticket.
+   */
+  readonly partial: boolean
+  /**
+   * Replicated. The nodes that wait after a failed promotion, until the pause ends, the configuration changes or the recheck interval is
+   * over.
+   */
+  readonly pausedPromotions: SortedMap<string, SortedSet<NodeId>>
+  /** Replicated. The members whose daemons have never had quorum, until this ring has it. */
+  readonly neverQuorate: SortedSet<NodeId>
+  /** Local. This daemon has been in a quorate ring. */
+  readonly hadQuorum: boolean
+  /** Replicated. What the gate has to know of earlier transitions on this ring (see `cluster/gate/memory`). */
+  readonly memory: GateMemory
+  /** Replicated. The steps of the current transition that the gate has refused. */
+  readonly refusals: List<RefusedAction>
+  /** Replicated. How many transitions with a refusal have directly preceded this one. */
+  readonly retriesAfterRefusal: number
+  /**
+   * Replicated. For each node and instance, the highest role that it may have. Fence devices end with their daemon, and have no records.
+   */
+  readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>
+  /**
+   * Local. `ResetUnproven` has come, and the other members may know of roles on this node that its state folder lacks.
+   */
+  readonly mayHaveForgotten: boolean
+  /** Local. For each other member, the digests that it has yet to send, oldest first. */
+  readonly expectedDigests: SortedMap<NodeId, List<string>>
+  /** Local. The first member whose digest differed from that of this member. */
+  readonly dissenter: NodeId | null
+  /** Replicated. The members that have reported on this ring that they cannot plan. */
+  readonly unableToPlan: SortedSet<NodeId>
+  /** Local. This member's last attempt to plan has failed. */
+  readonly planFailed: boolean
+  /**
+   * Replicated. The steps are the fallback's. Like the probes for a migration, they belong to no graph, but they settle no doubt.
    */
   readonly followsFallback: boolean
+  /** Local. Whether a thread is computing a plan, and whether a ticket can wait for it. */
   readonly delayedPlan: DelayedPlan
+  /** Local. Why the plan is urgent, or was abandoned. */
+  readonly abandonedFor: AbandonReason | null
+  /** Replicated. The unfinished steps of the current transition, by id. */
+  readonly steps: SortedMap<number, Step>
+  /** Replicated. An index of `steps`. `index.flying` holds the operations in flight. */
+  readonly index: StepIndex
+  /** Replicated. Steps that may have become unblocked since `takeReady` last ran. */
+  readonly due: SortedSet<number>
+  /** Replicated. For each host, the unblocked steps that wait for a free slot in its `window`. */
+  readonly backlog: SortedMap<number, List<number>>
+  /** Replicated. The transition is aborted, or none has been computed yet. */
+  /** aborted */ readonly stale: boolean
+  /**
+   * Replicated. Steps that are executed even after an abort: notifications, and the second half of a live migration.
+   */
+  /** unabortableSteps */ readonly lasting: SortedSet<number>
+  /**
+   * Replicated. Steps that complete a restart although attributes have aborted the transition (see `cluster/restarts`).
+   */
+  readonly restarting: SortedSet<number>
+  /**
+   * Replicated. The transition is partial, and has so far completed only notifications before a fencing (see `awaitsOnlyFencing`).
+   */
+  readonly onlyNotified: boolean
+  /** Replicated. The union of the `InDoubt` messages on a new ring. */
+  readonly doubts: SortedSet<string>
+  /** Replicated. The `CarriedOver` messages on a new ring. */
+  readonly carried: SortedMap<NodeId, Carryover>
+  /** Replicated. The `RolesKnown` messages on a new ring. */
+  readonly roleReports: SortedMap<NodeId, RoleReport>
   readonly armed: SortedSet<Named>
 }
 
@@ -867,7 +914,7 @@ const planWait: Named = planWait$({ kind: 'planWait' })
  */
 const urgency: Named = urgency$({ kind: 'urgency' })
 
-/** No plan is tried in this time after an abandoned one, so that the queue empties. */
+/** No plan is tried after an abandoned one until its reason has gone, or for this time. */
 const planPause: Named = planPause$({ kind: 'planPause' })
 
 /** The state before `start`. */
@@ -880,24 +927,62 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
       place: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
       cluster: config.initial,
     }),
-    asOf: emptyMap<NodeId, number>(),
-    ringProtocol: protocolVersion,
     ring: Ring$({ rep: self, seq: 0 }),
     members: emptySet<NodeId>(),
+    ringProtocol: protocolVersion,
+    reports: emptyMap<NodeId, MemberStatus>(),
+    knowledge: emptyMap<NodeId, Knowledge>(),
     quorate: false,
     fresh: true,
     since: 0,
-    own: emptyHistory,
+    waits: false,
+    asOf: emptyMap<NodeId, number>(),
+    mayBeOutdated: false,
+    companions: emptySet<NodeId>(),
+    unsavedSighting: null,
+    quorumAwaitsSave: false,
+    reportAwaitsSave: false,
     inherited: emptyMap<Job, boolean>(),
     survived: false,
     resetUnproven: false,
-    reports: emptyMap<NodeId, MemberStatus>(),
+    own: emptyHistory,
     fenced: emptySet<NodeId>(),
-    released: false,
+    delays: emptyMap<number, number>(),
+    unfencingFailed: false,
+    deadManFailed: false,
+    barred: emptySet<string>(),
+    fencing: emptyMap<NodeId, Request>(),
+    doubted: emptySet<string>(),
+    routes: emptyMap<number, Route>(),
+    exposed: false,
+    vacant: emptyMap<string, boolean>(),
     rebooting: emptyMap<NodeId, number>(),
     attributes: emptyMap<NodeId, SortedMap<string, AttributeValue>>(),
-    doubted: emptySet<string>(),
-    doubts: emptySet<string>(),
+    remotes: emptyMap<number, NodeId>(),
+    held: false,
+    unheard: emptySet<NodeId>(),
+    released: false,
+    time: null,
+    locks: emptyMap<string, ShutdownLock>(),
+    awaitingTime: false,
+    nextExpiry: null,
+    postdated: emptyMap<NodeId, SortedMap<number, number>>(),
+    partial: false,
+    pausedPromotions: emptyMap<string, SortedSet<NodeId>>(),
+    neverQuorate: emptySet<NodeId>(),
+    hadQuorum: false,
+    memory: emptyMemory,
+    refusals: List.of<RefusedAction>(),
+    retriesAfterRefusal: 0,
+    roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
+    mayHaveForgotten: false,
+    expectedDigests: emptyMap<NodeId, List<string>>(),
+    dissenter: null,
+    unableToPlan: emptySet<NodeId>(),
+    planFailed: false,
+    followsFallback: false,
+    delayedPlan: 'NoDelayedPlan',
+    abandonedFor: null,
     steps: emptyMap<number, Step>(),
     index: noSteps,
     due: emptySet<number>(),
@@ -905,45 +990,10 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     stale: true,
     lasting: emptySet<number>(),
     restarting: emptySet<number>(),
-    routes: emptyMap<number, Route>(),
-    exposed: false,
-    partial: false,
     onlyNotified: false,
-    waits: false,
-    delays: emptyMap<number, number>(),
-    barred: emptySet<string>(),
-    unfencingFailed: false,
-    deadManFailed: false,
-    fencing: emptyMap<NodeId, Request>(),
-    vacant: emptyMap<string, boolean>(),
-    remotes: emptyMap<number, NodeId>(),
-    held: false,
-    unheard: emptySet<NodeId>(),
-    companions: emptySet<NodeId>(),
-    unsavedSighting: null,
-    quorumAwaitsSave: false,
-    reportAwaitsSave: false,
-    time: null,
-    locks: emptyMap<string, ShutdownLock>(),
+    doubts: emptySet<string>(),
     carried: emptyMap<NodeId, Carryover>(),
-    awaitingTime: false,
-    nextExpiry: null,
-    postdated: emptyMap<NodeId, SortedMap<number, number>>(),
-    pausedPromotions: emptyMap<string, SortedSet<NodeId>>(),
-    hadQuorum: false,
-    neverQuorate: emptySet<NodeId>(),
-    memory: emptyMemory,
-    refusals: List.of<RefusedAction>(),
-    retriesAfterRefusal: 0,
-    roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
     roleReports: emptyMap<NodeId, RoleReport>(),
-    mayHaveForgotten: false,
-    expectedDigests: emptyMap<NodeId, List<string>>(),
-    dissenter: null,
-    planFailed: false,
-    unableToPlan: emptySet<NodeId>(),
-    followsFallback: false,
-    delayedPlan: 'NoDelayedPlan',
     armed: emptySet(),
   }
 }
@@ -955,24 +1005,62 @@ function copy(state: ControllerState): Open<ControllerState> {
     seen: state.seen,
     deletions: state.deletions,
     replica: state.replica,
-    asOf: state.asOf,
-    ringProtocol: state.ringProtocol,
     ring: state.ring,
     members: state.members,
+    ringProtocol: state.ringProtocol,
+    reports: state.reports,
+    knowledge: state.knowledge,
     quorate: state.quorate,
     fresh: state.fresh,
     since: state.since,
-    own: state.own,
+    waits: state.waits,
+    asOf: state.asOf,
+    mayBeOutdated: state.mayBeOutdated,
+    companions: state.companions,
+    unsavedSighting: state.unsavedSighting,
+    quorumAwaitsSave: state.quorumAwaitsSave,
+    reportAwaitsSave: state.reportAwaitsSave,
     inherited: state.inherited,
     survived: state.survived,
     resetUnproven: state.resetUnproven,
-    reports: state.reports,
+    own: state.own,
     fenced: state.fenced,
-    released: state.released,
+    delays: state.delays,
+    unfencingFailed: state.unfencingFailed,
+    deadManFailed: state.deadManFailed,
+    barred: state.barred,
+    fencing: state.fencing,
+    doubted: state.doubted,
+    routes: state.routes,
+    exposed: state.exposed,
+    vacant: state.vacant,
     rebooting: state.rebooting,
     attributes: state.attributes,
-    doubted: state.doubted,
-    doubts: state.doubts,
+    remotes: state.remotes,
+    held: state.held,
+    unheard: state.unheard,
+    released: state.released,
+    time: state.time,
+    locks: state.locks,
+    awaitingTime: state.awaitingTime,
+    nextExpiry: state.nextExpiry,
+    postdated: state.postdated,
+    partial: state.partial,
+    pausedPromotions: state.pausedPromotions,
+    neverQuorate: state.neverQuorate,
+    hadQuorum: state.hadQuorum,
+    memory: state.memory,
+    refusals: state.refusals,
+    retriesAfterRefusal: state.retriesAfterRefusal,
+    roles: state.roles,
+    mayHaveForgotten: state.mayHaveForgotten,
+    expectedDigests: state.expectedDigests,
+    dissenter: state.dissenter,
+    unableToPlan: state.unableToPlan,
+    planFailed: state.planFailed,
+    followsFallback: state.followsFallback,
+    delayedPlan: state.delayedPlan,
+    abandonedFor: state.abandonedFor,
     steps: state.steps,
     index: state.index,
     due: state.due,
@@ -980,45 +1068,10 @@ function copy(state: ControllerState): Open<ControllerState> {
     stale: state.stale,
     lasting: state.lasting,
     restarting: state.restarting,
-    routes: state.routes,
-    exposed: state.exposed,
-    partial: state.partial,
     onlyNotified: state.onlyNotified,
-    waits: state.waits,
-    delays: state.delays,
-    barred: state.barred,
-    unfencingFailed: state.unfencingFailed,
-    deadManFailed: state.deadManFailed,
-    fencing: state.fencing,
-    vacant: state.vacant,
-    remotes: state.remotes,
-    held: state.held,
-    unheard: state.unheard,
-    companions: state.companions,
-    unsavedSighting: state.unsavedSighting,
-    quorumAwaitsSave: state.quorumAwaitsSave,
-    reportAwaitsSave: state.reportAwaitsSave,
-    time: state.time,
-    locks: state.locks,
+    doubts: state.doubts,
     carried: state.carried,
-    awaitingTime: state.awaitingTime,
-    nextExpiry: state.nextExpiry,
-    postdated: state.postdated,
-    pausedPromotions: state.pausedPromotions,
-    hadQuorum: state.hadQuorum,
-    neverQuorate: state.neverQuorate,
-    memory: state.memory,
-    refusals: state.refusals,
-    retriesAfterRefusal: state.retriesAfterRefusal,
-    roles: state.roles,
     roleReports: state.roleReports,
-    mayHaveForgotten: state.mayHaveForgotten,
-    expectedDigests: state.expectedDigests,
-    dissenter: state.dissenter,
-    planFailed: state.planFailed,
-    unableToPlan: state.unableToPlan,
-    followsFallback: state.followsFallback,
-    delayedPlan: state.delayedPlan,
     armed: state.armed,
   }
 }
@@ -1027,60 +1080,16 @@ function copy(state: ControllerState): Open<ControllerState> {
 function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   const { phase } = state
   let settled = false
-  if (phase !== 'Acting' && !same(state.steps, first.steps)) {
-    state.steps = first.steps
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.index, first.index)) {
-    state.index = first.index
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.due, first.due)) {
-    state.due = first.due
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.backlog, first.backlog)) {
-    state.backlog = first.backlog
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.stale, first.stale)) {
-    state.stale = first.stale
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.lasting, first.lasting)) {
-    state.lasting = first.lasting
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.restarting, first.restarting)) {
-    state.restarting = first.restarting
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.routes, first.routes)) {
-    state.routes = first.routes
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.exposed, first.exposed)) {
-    state.exposed = first.exposed
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.partial, first.partial)) {
-    state.partial = first.partial
-    settled = true
-  }
-  if (phase !== 'Acting' && !same(state.onlyNotified, first.onlyNotified)) {
-    state.onlyNotified = first.onlyNotified
-    settled = true
-  }
   if (phase !== 'Acting' && !same(state.waits, first.waits)) {
     state.waits = first.waits
     settled = true
   }
-  if (phase !== 'Acting' && !same(state.delays, first.delays)) {
-    state.delays = first.delays
+  if (phase !== 'Waiting' && !same(state.reportAwaitsSave, first.reportAwaitsSave)) {
+    state.reportAwaitsSave = first.reportAwaitsSave
     settled = true
   }
-  if (phase !== 'Acting' && !same(state.barred, first.barred)) {
-    state.barred = first.barred
+  if (phase !== 'Acting' && !same(state.delays, first.delays)) {
+    state.delays = first.delays
     settled = true
   }
   if (phase !== 'Acting' && !same(state.unfencingFailed, first.unfencingFailed)) {
@@ -1091,8 +1100,20 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.deadManFailed = first.deadManFailed
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.barred, first.barred)) {
+    state.barred = first.barred
+    settled = true
+  }
   if (phase !== 'Acting' && !same(state.fencing, first.fencing)) {
     state.fencing = first.fencing
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.routes, first.routes)) {
+    state.routes = first.routes
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.exposed, first.exposed)) {
+    state.exposed = first.exposed
     settled = true
   }
   if (phase !== 'Acting' && !same(state.vacant, first.vacant)) {
@@ -1111,10 +1132,6 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.unheard = first.unheard
     settled = true
   }
-  if (phase !== 'Waiting' && !same(state.reportAwaitsSave, first.reportAwaitsSave)) {
-    state.reportAwaitsSave = first.reportAwaitsSave
-    settled = true
-  }
   if (phase !== 'Acting' && !same(state.awaitingTime, first.awaitingTime)) {
     state.awaitingTime = first.awaitingTime
     settled = true
@@ -1125,6 +1142,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   }
   if (phase !== 'Acting' && !same(state.postdated, first.postdated)) {
     state.postdated = first.postdated
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.partial, first.partial)) {
+    state.partial = first.partial
     settled = true
   }
   if (phase !== 'Acting' && !same(state.pausedPromotions, first.pausedPromotions)) {
@@ -1155,6 +1176,38 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.followsFallback = first.followsFallback
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.steps, first.steps)) {
+    state.steps = first.steps
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.index, first.index)) {
+    state.index = first.index
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.due, first.due)) {
+    state.due = first.due
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.backlog, first.backlog)) {
+    state.backlog = first.backlog
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.stale, first.stale)) {
+    state.stale = first.stale
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.lasting, first.lasting)) {
+    state.lasting = first.lasting
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.restarting, first.restarting)) {
+    state.restarting = first.restarting
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.onlyNotified, first.onlyNotified)) {
+    state.onlyNotified = first.onlyNotified
+    settled = true
+  }
   return settled
 }
 
@@ -1162,13 +1215,11 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
 function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
   return match<string, Reaction<ControllerWork>>(name)
     .with('start', () => x => onStart(x))
-    .with('Inherited', () => (x, { body }) => onInherited(x, body as Inherited))
     .with('Loaded', () => (x, { body }) => onLoaded(x, body as Loaded))
+    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
-    .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
-    .with('ResetUnproven', () => x => onResetUnproven(x))
     .with('AllKnowSatellites', () => x => onSatellitesSupported(x))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('enough', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
@@ -1176,36 +1227,23 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .with('Waiting', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
+    .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
+    .with('RemotesSeen', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
+      .with('Acting', () => (x, { body }) => onRemotesSeen(x, body as RemotesSeen))
+      .with('Waiting', () => ignoring('satellites are followed only while the controller serves'))
+      .exhaustive())
+    .with('StateMayBeOutdated', () => x => onStateMayBeOutdated(x))
     .with('Announced', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Waiting', () => onlyFor(
-        'word',
-        [
-          'Brings',
-          'CarriedOver',
-          'NeverQuorate',
-          'RolesKnown',
-          'DeletionsKnown',
-          'CanPlan',
-          'InDoubt',
-          'HasQuorum',
-          'Ran',
-          'Fenced',
-          'RebootReported',
-          'StillRunning',
-          'RebootOver',
-          'Lists',
-        ],
-        'the message is for another machine, or its sender\'s report will cover it',
-        (x, { body }) => onAnnouncedInWaiting(x, body as Announced),
-      ))
+      .with('Waiting', () => (x, { body }) => onAnnouncedInWaiting(x, body as Announced))
       .with('Acting', () => (x, { body }) => onAnnouncedInActing(x, body as Announced))
       .exhaustive())
+    .with('Inherited', () => (x, { body }) => onInherited(x, body as Inherited))
+    .with('ResetUnproven', () => x => onResetUnproven(x))
     .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('RebootBegan', () => (x, { body }) => onRebootBegan(x, body as RebootBegan))
     .with('SwitchedOffLate', () => (x, { body }) => onSwitchedOffLate(x, body as SwitchedOffLate))
     .with('RebootSettled', () => (x, { body }) => onRebootSettled(x, body as RebootSettled))
-    .with('Clock', () => (x, { body }) => onClock(x, body as Clock))
     .with('ShareNodelist', () => (x, { body }) => onShareNodelist(x, body as ShareNodelist))
     .with('Obey', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Acting', () => (x, { body }) => onApplyRequest(x, body as ApplyRequest))
@@ -1220,10 +1258,6 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .exhaustive())
     .with('RemoteLost', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Acting', () => (x, { body }) => onRemoteLost(x, body as RemoteLost))
-      .with('Waiting', () => ignoring('satellites are followed only while the controller serves'))
-      .exhaustive())
-    .with('RemotesSeen', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Acting', () => (x, { body }) => onRemotesSeen(x, body as RemotesSeen))
       .with('Waiting', () => ignoring('satellites are followed only while the controller serves'))
       .exhaustive())
     .with('RemoteRan', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
@@ -1243,6 +1277,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Answer', () => (x, { body }) => onRequestAnswered(x, body as RequestAnswered))
     .with('nextReading', () => x => onNextReading(x))
     .with('ClockRead', () => (x, { body }) => onClockRead(x, body as ClockRead))
+    .with('Clock', () => (x, { body }) => onClock(x, body as Clock))
     .with('promotionPause', () => x => onReplanPause(x))
     .with('ActiveSinceBoot', () => (x, { body }) => onActiveSinceBoot(x, body as ActiveSinceBoot))
     .with('ringRenewal', () => x => onRingRenewal(x))
@@ -1254,7 +1289,6 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('planWait', () => x => onPlanWait(x))
     .with('urgency', () => x => onUrgency(x))
     .with('planPause', () => x => onPlanPause(x))
-    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -1263,15 +1297,17 @@ function onStart(x: ControllerWork): void {
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
-  const { state } = x
-  state.inherited = x.wrote(320, probes)
-  state.survived = x.wrote(321, sameBoot)
-}
-
+/** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(322, alter(state.replica, { cluster }))
+  state.replica = x.wrote(348, alter(state.replica, { cluster }))
+}
+
+/** spec/cluster/controller/status-exchange.mu */
+function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
+  const { state } = x
+  reportDroppedRoles(x, protocol)
+  state.ringProtocol = x.wrote(349, protocol)
 }
 
 /**
@@ -1281,16 +1317,16 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
   suspend(x)
-  state.companions = x.wrote(323, intersect(state.companions, along))
-  state.members = x.wrote(324, emptySet<NodeId>())
+  keepCompanions(x, along)
+  state.members = x.wrote(350, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(325, installed)
-  state.members = x.wrote(326, all)
+  state.ring = x.wrote(351, installed)
+  state.members = x.wrote(352, all)
 }
 
 /**
@@ -1300,33 +1336,15 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
-  state.doubted = x.wrote(
-    327,
-    union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
-  )
+  doubtMigratable(x, cluster.cib)
   configureOfController(
     x,
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(328, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(353, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
-}
-
-/** spec/cluster/controller/status-exchange.mu */
-function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
-  const { state } = x
-  if (x.asked(329, !established)) {
-    state.seen = x.wrote(330, emptyMap<NodeId, number>())
-  }
-}
-
-/** spec/cluster/controller/status-exchange.mu */
-function onResetUnproven(x: ControllerWork): void {
-  const { state } = x
-  state.resetUnproven = x.wrote(331, true)
-  state.mayHaveForgotten = x.wrote(332, true)
 }
 
 /** spec/cluster/controller/status-exchange.mu */
@@ -1337,9 +1355,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(333, now !== state.quorate)) return x.refuse(333) // the value is unchanged
-  state.quorate = x.wrote(334, now)
-  if (x.asked(335, has(keysOf(state.reports), self))) {
+  if (!x.asked(354, now !== state.quorate)) return x.refuse(354) // the value is unchanged
+  state.quorate = x.wrote(355, now)
+  if (x.asked(356, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1349,9 +1367,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    336,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:226:18'),
-  )) return x.refuse(336)
+    357,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
+  )) return x.refuse(357)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1359,13 +1377,43 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(337, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(337)
-  state.unsavedSighting = x.wrote(338, null)
-  if (x.asked(339, state.reportAwaitsSave)) {
+  if (!x.asked(358, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(358)
+  state.unsavedSighting = x.wrote(359, null)
+  if (x.asked(360, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(340, state.quorumAwaitsSave)) {
+  } else if (x.asked(361, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
+}
+
+/** spec/cluster/controller/sightings.mu */
+function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
+  const { state } = x
+  if (x.asked(362, !established)) {
+    state.seen = x.wrote(363, emptyMap<NodeId, number>())
+  }
+}
+
+/**
+ * Stores on disk that these satellites may start resources on this ring, which invalidates any older belief that they are clean.
+ * (spec/cluster/controller/sightings.mu)
+ */
+function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
+  const { state } = x
+  state.seen = x.wrote(
+    364,
+    merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
+  )
+  state.asOf = x.wrote(
+    365,
+    merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
+  )
+}
+
+/** spec/cluster/controller/sightings.mu */
+function onStateMayBeOutdated(x: ControllerWork): void {
+  const { state } = x
+  state.mayBeOutdated = x.wrote(366, true)
 }
 
 /**
@@ -1374,137 +1422,52 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
-    if (msg.kind === 'Brings') {
-      const { ring: theirs, report } = msg
-      if (x.asked(341, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(342, put(state.reports, from2, report))
-        if (x.asked(343, from2 === self && report.quorate !== state.quorate)) {
-          announceQuorum(x)
-        }
-        if (x.asked(344, subset(state.members, keysOf(state.reports)))) {
-          buildStatus(x)
-        }
-        break matched
-      }
-    }
-    if (msg.kind === 'CarriedOver') {
-      const { ring: theirs2, carryover } = msg
-      if (x.asked(345, same(theirs2, state.ring))) {
-        state.carried = x.wrote(346, put(state.carried, from2, carryover))
-        break matched
-      }
-    }
-    if (msg.kind === 'NeverQuorate') {
-      const { ring: theirs3 } = msg
-      if (x.asked(347, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(348, union(state.neverQuorate, setOf<NodeId>([from2])))
-        break matched
-      }
-    }
-    if (msg.kind === 'RolesKnown') {
-      const { ring: theirs4, report: report2 } = msg
-      if (x.asked(349, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(350, put(state.roleReports, from2, report2))
-        break matched
-      }
-    }
-    if (msg.kind === 'DeletionsKnown') {
-      const { ring: theirs5, deletions: known } = msg
-      if (x.asked(351, same(theirs5, state.ring))) {
-        state.deletions = x.wrote(352, union(state.deletions, known))
+    if (msg.kind === 'StatusReport') {
+      const { ring: theirs, report, knowledge: known } = msg
+      if (x.asked(367, same(theirs, state.ring) && has(state.members, from2))) {
+        receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
-      const { ring: theirs6, able } = msg
-      if (x.asked(353, same(theirs6, state.ring))) {
+      const { ring: theirs2, able } = msg
+      if (x.asked(368, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
-        break matched
-      }
-    }
-    if (msg.kind === 'InDoubt') {
-      const { ring: theirs7, resources } = msg
-      if (x.asked(354, same(theirs7, state.ring))) {
-        state.doubts = x.wrote(355, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(356, has(keysOf(state.reports), from2))) {
-        state.reports = x.wrote(
-          357,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '242:53'), { quorate: now })),
-        )
+      if (x.asked(369, has(keysOf(state.reports), from2))) {
+        amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(358, has(keysOf(state.reports), from2))) {
-        state.reports = x.wrote(
-          359,
-          put(
-            state.reports,
-            from2,
-            alter(valueAt(state.reports, from2, '243:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '244:9').own, job, ending),
-            }),
-          ),
-        )
+      if (x.asked(370, has(keysOf(state.reports), from2))) {
+        amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(360, done2 && has(keysOf(state.reports), from2))) {
-        state.reports = x.wrote(
-          361,
-          put(
-            state.reports,
-            from2,
-            alter(valueAt(state.reports, from2, '249:9'), {
-              absences: put(
-                valueAt(state.reports, from2, '249:9').absences,
-                node,
-                Absence$({
-                  seq: get(valueAt(state.reports, from2, '249:58').seen, node) ?? 0,
-                  clean: true,
-                  active: List.of<History>(),
-                }),
-              ),
-            }),
-          ),
-        )
-        if (x.asked(362, has(state.roleReports, from2) && node !== from2)) {
-          state.roleReports = x.wrote(
-            363,
-            put(
-              state.roleReports,
-              from2,
-              alter(valueAt(state.roleReports, from2, '251:11'), {
-                roles: dropKeys(valueAt(state.roleReports, from2, '251:38').roles, setOf<NodeId>([node])),
-              }),
-            ),
-          )
-        }
-        if (x.asked(364, from2 === self)) {
-          state.fenced = x.wrote(365, without(state.fenced, setOf<NodeId>([node])))
-        }
+      if (x.asked(371, done2 && has(keysOf(state.reports), from2))) {
+        amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
-      const { ring: theirs8, node: node2 } = msg
-      if (x.asked(366, same(theirs8, state.ring))) {
+      const { ring: theirs3, node: node2 } = msg
+      if (x.asked(372, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
-      const { ring: theirs9, fencer } = msg
-      if (x.asked(367, same(theirs9, state.ring))) {
-        if (x.asked(368, fencer === self)) {
+      const { ring: theirs4, fencer } = msg
+      if (x.asked(373, same(theirs4, state.ring))) {
+        if (x.asked(374, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1512,7 +1475,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(369, has(keysOf(state.reports), from2))) {
+      if (x.asked(375, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1523,7 +1486,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
       break matched
     }
     {
-      x.ignore('the message is for another machine, or its sender\'s report will cover it')
+      receiveSeparateMessage(x, msg, from2)
       break matched
     }
   }
@@ -1540,30 +1503,28 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(370, done2)) {
+      if (x.asked(376, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(371, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(372, true)
-        abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
+      if (x.asked(377, holdsUpDeadMan(x, node2))) {
+        recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(373, done3)) {
+      if (x.asked(378, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(374, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(375, true)
-        abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
+      if (x.asked(379, !state.unfencingFailed)) {
+        recordFailedUnfencing(x)
         break matched
       }
     }
@@ -1574,26 +1535,23 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(376, has(keysOf(state.reports), from2))) {
-        state.reports = x.wrote(
-          377,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '281:9'), { quorate: now })),
-        )
+      if (x.asked(380, has(keysOf(state.reports), from2))) {
+        amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(378, same(theirs, state.ring))) {
+      if (x.asked(381, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(379, same(theirs2, state.ring))) {
-        if (x.asked(380, fencer === self)) {
+      if (x.asked(382, same(theirs2, state.ring))) {
+        if (x.asked(383, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1601,28 +1559,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(381, has(keysOf(state.reports), from2))) {
+      if (x.asked(384, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(
-        382,
-        size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
-          isExpiryDue(x, now2),
-      )) {
-        abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(383, emptyMap<string, SortedSet<NodeId>>())
-      }
-      takeBackDates(x, now2)
-      state.replica = x.wrote(
-        384,
-        alter(state.replica, {
-          cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
-        }),
-      )
+      tick(x, now2)
       break matched
     }
     if (msg.kind === 'TimeReached') {
@@ -1658,8 +1602,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(388, false)
-      state.fresh = x.wrote(389, false)
+      endStartup(x)
       break matched
     }
     {
@@ -1670,61 +1613,69 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
   afterEvent(x)
 }
 
+/** spec/cluster/controller/inherited.mu */
+function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
+  const { state } = x
+  state.inherited = x.wrote(388, probes)
+  state.survived = x.wrote(389, sameBoot)
+}
+
+/** spec/cluster/controller/inherited.mu */
+function onResetUnproven(x: ControllerWork): void {
+  const { state } = x
+  state.resetUnproven = x.wrote(390, true)
+  doubtOwnRoles(x)
+}
+
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu)
+ * (spec/cluster/controller/histories.mu)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    390,
+    391,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(390)
-  state.own = x.wrote(391, afterResult(x, state.own, job, ending))
+  )) return x.refuse(391)
+  state.own = x.wrote(392, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu)
+ * (spec/cluster/controller/fencing.mu)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(392, done2 && action !== 'on')) {
-    state.fenced = x.wrote(393, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(393, done2 && action !== 'on')) {
+    state.fenced = x.wrote(394, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(394, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(395, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(395, has(state.rebooting, node) && has(state.members, node))) return x.refuse(395)
+  if (!x.asked(396, has(state.rebooting, node) && has(state.members, node))) return x.refuse(396)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(396, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(397, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(397, dropKeys(state.rebooting, setOf<NodeId>([node])))
-}
-
-/** Multicasts the time, so that all members expire failures at the same point of the order. */
-function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(398, sendsTicks(x))) return x.refuse(398) // another member keeps the time
-  x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
+  state.rebooting = x.wrote(398, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1750,7 +1701,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:26:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:29:9'),
         )
         break matched
       }
@@ -1802,18 +1753,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
 }
 
 /** spec/cluster/controller/requests.mu */
-function onTicketsChanged(x: ControllerWork, { tickets }: TicketsChanged): void {
+function onTicketsChanged(x: ControllerWork, { tickets, timed }: TicketsChanged): void {
   const { state } = x
+  noteGrants(x, timed)
   if (x.asked(404, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
-  state.replica = x.wrote(
-    405,
-    alter(state.replica, {
-      cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
-    }),
-  )
-  if (x.asked(406, state.phase === 'Acting')) {
+  setTickets(x, tickets)
+  if (x.asked(405, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1821,18 +1768,17 @@ function onTicketsChanged(x: ControllerWork, { tickets }: TicketsChanged): void 
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(407, !same(written, state.attributes))) return x.refuse(407) // nothing has changed
+  if (!x.asked(406, !same(written, state.attributes))) return x.refuse(406) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(408, written)
+  state.attributes = x.wrote(407, written)
   // the first transition on this ring will use them
-  if (!x.asked(409, state.phase === 'Acting')) return x.refuse(409)
+  if (!x.asked(408, state.phase === 'Acting')) return x.refuse(408)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
-  abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(410, completing)
+  abortExcept(x, completing, 'the transient attributes have changed')
   afterEvent(x)
 }
 
@@ -1849,21 +1795,11 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:63:13')
-  state.replica = x.wrote(
-    411,
-    alter(state.replica, {
-      cluster: alter(state.replica.cluster, {
-        cib: alter(state.replica.cluster.cib, {
-          nodes: replaceAt(
-            state.replica.cluster.cib.nodes,
-            h,
-            asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:64:46'), theirs),
-            'spec/cluster/controller/satellites.mu:64:5',
-          ),
-        }),
-      }),
-    }),
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:72:13')
+  setHostState(
+    x,
+    h,
+    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:73:30'), theirs),
   )
   reconcileRoles(x, setOf<NodeId>([node]))
   finish(
@@ -1873,9 +1809,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(412, without(state.fenced, setOf<NodeId>([node])))
+  forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(413, true)
+  state.held = x.wrote(409, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1886,34 +1822,20 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(414, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(414)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:77:13')
-  if (x.asked(415, state.ringProtocol >= gateProtocol)) {
+  if (!x.asked(410, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(410)
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:86:13')
+  if (x.asked(411, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
-  state.replica = x.wrote(
-    416,
-    alter(state.replica, {
-      cluster: alter(state.replica.cluster, {
-        cib: alter(state.replica.cluster.cib, {
-          nodes: replaceAt(
-            state.replica.cluster.cib.nodes,
-            h,
-            asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:82:44')),
-            'spec/cluster/controller/satellites.mu:82:5',
-          ),
-        }),
-      }),
-    }),
-  )
+  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:91:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      417,
+      412,
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:84:23'),
-          'spec/cluster/controller/satellites.mu:84:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:93:23'),
+          'spec/cluster/controller/satellites.mu:93:17',
         ),
       ) ===
         h,
@@ -1921,24 +1843,8 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(418, true)
+  state.held = x.wrote(413, true)
   abortTransition(x, 'a satellite was lost')
-}
-
-/**
- * Stores on disk that these satellites may start resources on this ring, which invalidates any older belief that they are clean.
- * (spec/cluster/controller/satellites.mu)
- */
-function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
-  const { state } = x
-  state.seen = x.wrote(
-    419,
-    merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
-  )
-  state.asOf = x.wrote(
-    420,
-    merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
-  )
 }
 
 /** spec/cluster/controller/satellites.mu */
@@ -1960,12 +1866,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(421, state.held || !same(without2, state.unheard))) return x.refuse(421)
-  if (x.asked(422, !same(without2, state.unheard))) {
+  if (!x.asked(414, state.held || !same(without2, state.unheard))) return x.refuse(414)
+  if (x.asked(415, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(423, false)
-  state.unheard = x.wrote(424, without2)
+  state.held = x.wrote(416, false)
+  state.unheard = x.wrote(417, without2)
   afterEvent(x)
 }
 
@@ -1973,10 +1879,10 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(425, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(425)
+  if (!x.asked(418, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(418)
   x.arm(
     escalation,
-    delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
+    delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
   )
 }
 
@@ -1986,7 +1892,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(426, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(419, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1999,7 +1905,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(427, id === shutdownBarrierId)) return x.refuse(427) // the answer is for the runtime
+  if (!x.asked(420, id === shutdownBarrierId)) return x.refuse(420) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -2007,7 +1913,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(428, state.phase === 'Acting')) {
+  if (x.asked(421, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -2016,12 +1922,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(429, state.phase === 'Acting' && self === senior(x))) return x.refuse(429)
+  if (!x.asked(422, state.phase === 'Acting' && self === senior(x))) return x.refuse(422)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    430,
+    423,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -2030,15 +1936,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(431, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(424, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    432,
+    425,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(432)
+  )) return x.refuse(425)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -2051,34 +1957,43 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
           min(
             union(
               union(upcoming, expiring),
-              setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:94:54')]),
+              setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:90:54')]),
             ),
-            'spec/cluster/controller/time.mu:94:26',
+            'spec/cluster/controller/time.mu:90:26',
           ) -
             reading.utc,
-          'spec/cluster/controller/time.mu:94:26',
+          'spec/cluster/controller/time.mu:90:26',
         ) *
           1000,
-        'spec/cluster/controller/time.mu:94:25',
+        'spec/cluster/controller/time.mu:90:25',
       ),
-      'spec/cluster/controller/time.mu:94:5',
+      'spec/cluster/controller/time.mu:90:5',
     ),
   )
+}
+
+/**
+ * Multicasts the time, so that all members expire failures at the same point of the order.
+ * (spec/cluster/controller/time.mu)
+ */
+function onClock(x: ControllerWork, { now }: Clock): void {
+  if (!x.asked(426, sendsTicks(x))) return x.refuse(426) // another member keeps the time
+  x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(433, state.phase === 'Acting')) return x.refuse(433) // a new ring gets a transition anyway
+  if (!x.asked(427, state.phase === 'Acting')) return x.refuse(427) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(434, size(instances) !== 0)) return x.refuse(434) // nothing was left active
+  if (!x.asked(428, size(instances) !== 0)) return x.refuse(428) // nothing was left active
   state.roles = x.wrote(
-    435,
+    429,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2086,7 +2001,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(436, state.dissenter !== null)) {
+  if (x.asked(430, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2095,21 +2010,21 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(437, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(437)
-  state.delayedPlan = x.wrote(438, 'PatientPlan')
+  if (!x.asked(431, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(431)
+  state.delayedPlan = x.wrote(432, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(439, usesTickets || afterHalt)) {
+  if (x.asked(433, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
-        Math.max(0, int(longestPlanWait - waited, 'spec/cluster/controller/overdue-plans.mu:47:60')),
-        'spec/cluster/controller/overdue-plans.mu:47:35',
+        Math.max(0, int(longestPlanWait - waited, 'spec/cluster/controller/overdue-plans.mu:54:60')),
+        'spec/cluster/controller/overdue-plans.mu:54:35',
       ),
     )
   }
-  if (x.asked(440, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
-    hurryPlan(x)
-  } else if (x.asked(441, usesTickets)) {
+  if (x.asked(434, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+    hurryPlan(x, 'LostTicket')
+  } else if (x.asked(435, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2117,21 +2032,24 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  state.delayedPlan = x.wrote(442, 'NoDelayedPlan')
+  if (x.asked(436, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(437, null)
+  }
+  state.delayedPlan = x.wrote(438, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(443, size(dependencies(state.replica.cluster.cib)) !== 0)) {
-    hurryPlan(x)
+  if (x.asked(439, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+    hurryPlan(x, 'DoubtfulGrant')
   }
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onGrantInDoubt(x: ControllerWork): void {
-  hurryPlan(x)
+  hurryPlan(x, 'DoubtfulGrant')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
@@ -2141,54 +2059,167 @@ function onTicketWait(x: ControllerWork): void {
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
+  const { state } = x
+  state.abandonedFor = x.wrote(440, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(444, state.phase === 'Waiting' || isVacating(planInput(x)))) {
-    x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:90:54'))
+  if (x.asked(441, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+    x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:102:54'))
   }
+}
+
+/** spec/cluster/controller/overdue-plans.mu */
+function onPlanPause(x: ControllerWork): void {
+  planAgain(x)
+}
+
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller/replica.mu) */
+function setHostHistory(x: ControllerWork, host: number, now: NodeHistory): void {
+  const { state } = x
+  state.replica = x.wrote(
+    0,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, {
+        cib: alter(state.replica.cluster.cib, {
+          nodes: replaceAt(
+            state.replica.cluster.cib.nodes,
+            host,
+            withNodeHistory(
+              itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/replica.mu:27:56'),
+              now,
+            ),
+            'spec/cluster/controller/replica.mu:27:5',
+          ),
+        }),
+      }),
+    }),
+  )
 }
 
 /**
- * The message changes no member's report. It makes all of them plan again at the same point of the order.
- * (spec/cluster/controller/overdue-plans.mu)
+ * Begins the count of events on a new ring, with the status that the reports give.
+ * (spec/cluster/controller/replica.mu)
  */
-function onPlanPause(x: ControllerWork): void {
-  const { self, state } = x
-  if (x.asked(445, state.planFailed)) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
-    }))
+function beginReplica(x: ControllerWork, cib: Cib): void {
+  const { state } = x
+  state.replica = x.wrote(
+    1,
+    Replica$({
+      place: SequenceNumber$({ ring: state.ring, index: 0 }),
+      cluster: alter(state.replica.cluster, { cib }),
+    }),
+  )
+}
+
+/** spec/cluster/controller/replica.mu */
+function countEvent(x: ControllerWork): void {
+  const { state } = x
+  state.replica = x.wrote(
+    2,
+    alter(state.replica, {
+      place: alter(state.replica.place, {
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/replica.mu:36:49'),
+      }),
+    }),
+  )
+}
+
+/**
+ * Installs a configuration, to which the status has been carried over. Its date rules are evaluated at the cluster's time.
+ * (spec/cluster/controller/replica.mu)
+ */
+function setCluster(x: ControllerWork, given2: Cluster): void {
+  const { state } = x
+  state.replica = x.wrote(3, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, given2.cib) }) }))
+}
+
+/**
+ * Records that a host is online, lost, fenced or shut down (see `cluster/peers`).
+ * (spec/cluster/controller/replica.mu)
+ */
+function setHostState(x: ControllerWork, host: number, now: NodeEntry): void {
+  const { state } = x
+  state.replica = x.wrote(
+    4,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, {
+        cib: alter(state.replica.cluster.cib, {
+          nodes: replaceAt(state.replica.cluster.cib.nodes, host, now, 'spec/cluster/controller/replica.mu:43:53'),
+        }),
+      }),
+    }),
+  )
+}
+
+/**
+ * `panics` records that the cluster has had quorum, which `no-quorum-policy=fence` requires before it takes effect.
+ * (spec/cluster/controller/replica.mu)
+ */
+function setQuorum(x: ControllerWork, has2: boolean): void {
+  const { state } = x
+  state.replica = x.wrote(
+    5,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: has2 }) }),
+    }),
+  )
+  if (x.asked(6, has2)) {
+    state.replica = x.wrote(
+      7,
+      alter(state.replica, {
+        cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
+      }),
+    )
   }
 }
 
-/** spec/cluster/controller/transition.mu */
-function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
+/** spec/cluster/controller/replica.mu */
+function setTickets(x: ControllerWork, tickets: SortedMap<string, boolean>): void {
   const { state } = x
-  if (x.asked(446, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
-    reportDroppedRoles(x)
-  }
-  state.ringProtocol = x.wrote(447, protocol)
+  state.replica = x.wrote(
+    8,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
+    }),
+  )
+}
+
+/** spec/cluster/controller/replica.mu */
+function setSeconds(x: ControllerWork, now: number): void {
+  const { state } = x
+  state.replica = x.wrote(
+    9,
+    alter(state.replica, { cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now }) }) }),
+  )
+}
+
+/** spec/cluster/controller/replica.mu */
+function setDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
+  const { state } = x
+  state.replica = x.wrote(
+    10,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, { cib: withDeletions(state.replica.cluster.cib, known) }),
+    }),
+  )
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function suspend(x: ControllerWork): void {
   const { config, state } = x
-  x.become(0, 'Waiting')
-  state.reportAwaitsSave = x.wrote(1, false)
-  state.quorumAwaitsSave = x.wrote(2, false)
-  state.reports = x.wrote(3, emptyMap<NodeId, MemberStatus>())
-  state.doubts = x.wrote(4, emptySet<string>())
-  state.carried = x.wrote(5, emptyMap<NodeId, Carryover>())
-  state.neverQuorate = x.wrote(6, emptySet<NodeId>())
-  state.roleReports = x.wrote(7, emptyMap<NodeId, RoleReport>())
-  state.unableToPlan = x.wrote(8, emptySet<NodeId>())
-  if (x.asked(9, !config.carriesRoles)) {
-    state.roles = x.wrote(10, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
+  x.become(11, 'Waiting')
+  state.reports = x.wrote(12, emptyMap<NodeId, MemberStatus>())
+  state.knowledge = x.wrote(13, emptyMap<NodeId, Knowledge>())
+  forgetDelayedReport(x)
+  forgetSeparateMessages(x)
+  setNeverQuorate(x, emptySet<NodeId>())
+  forgetPlanners(x)
+  if (x.asked(14, !config.carriesRoles)) {
+    keepRoles(x, emptySet<NodeId>())
   }
   x.cancel(startupTimeout)
 }
@@ -2199,56 +2230,31 @@ function suspend(x: ControllerWork): void {
  * (spec/cluster/controller/status-exchange.mu)
  */
 function sendStatusReport(x: ControllerWork): void {
-  const { self, state } = x
-  if (!x.asked(11, size(state.members) !== 0)) return // the ring has ended
+  const { state } = x
+  if (!x.asked(15, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
-  if (x.asked(12, state.survived && tracksSurvivors(x))) {
-    state.own = x.wrote(13, asSurvivor(state.own))
+  reportSurvival(x)
+  if (x.asked(16, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(17, state.ring.seq)
   }
-  state.survived = x.wrote(14, false)
-  if (x.asked(15, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
-    state.own = x.wrote(16, withProbeFirst(state.own, false))
-    state.resetUnproven = x.wrote(17, false)
-  }
-  if (x.asked(18, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(19, state.ring.seq)
-  }
-  for (const h of keepKeys(cluster.hosts, state.fenced).values) {
-    state.replica = x.wrote(
-      20,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, {
-          cib: alter(state.replica.cluster.cib, {
-            nodes: replaceAt(
-              state.replica.cluster.cib.nodes,
-              h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:85:48')),
-              'spec/cluster/controller/status-exchange.mu:85:7',
-            ),
-          }),
-        }),
-      }),
-    )
-  }
-  state.roles = x.wrote(21, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
-  state.fenced = x.wrote(22, emptySet<NodeId>())
+  reportFenced(x)
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:90:74')) &&
+      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:103:74')) &&
         tracksSurvivors(x)
-    ).map(([n, h2]) => n),
+    ).map(([n, h]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n2, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:94:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:107:13').peer !== null
     ).map(
-      ([n2, h3]) => [
+      ([n2, h2]) => [
         n2,
         absenceOf(
-          itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:92:20'),
-          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:92:59'))),
+          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:105:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:105:59'))),
         ),
       ] as const
     ),
@@ -2266,33 +2272,146 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(23, size(state.doubted) !== 0)) {
+  if (x.asked(18, state.ringProtocol >= oneReportProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
-      word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
+      word: StatusReport$({ kind: 'StatusReport', ring: state.ring, report: mine, knowledge: ownKnowledge(x) }),
     }))
+  } else {
+    sendSeparateMessages(x, mine, ownKnowledge(x))
   }
-  sendCarryover(x)
-  reportIfNeverQuorate(x)
-  reportRoles(x)
-  reportDeletions(x)
-  reportIfUnableToPlan(x)
-  x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
 }
 
-/**
- * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
- * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
- * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu)
- */
-function probeInherited(x: ControllerWork): void {
+/** spec/cluster/controller/status-exchange.mu */
+function receiveReport(x: ControllerWork, from2: NodeId, report: MemberStatus, known: Knowledge): void {
+  const { self, state } = x
+  state.reports = x.wrote(19, put(state.reports, from2, report))
+  state.knowledge = x.wrote(20, put(state.knowledge, from2, known))
+  if (x.asked(21, known.neverQuorate)) {
+    setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
+  }
+  if (x.asked(22, !known.canPlan)) {
+    notePlanner(x, from2, false)
+  }
+  addDeletions(x, known.deletions)
+  if (x.asked(23, from2 === self && report.quorate !== state.quorate)) {
+    announceQuorum(x)
+  }
+  if (x.asked(24, subset(state.members, keysOf(state.reports)))) {
+    buildStatus(x)
+  }
+}
+
+/** spec/cluster/controller/status-exchange.mu */
+function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
   const { state } = x
-  for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(24, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(25, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(26, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
-      x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
+  state.reports = x.wrote(
+    25,
+    put(
+      state.reports,
+      from2,
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:152:48'), { quorate: now }),
+    ),
+  )
+}
+
+/** spec/cluster/controller/status-exchange.mu */
+function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentResult): void {
+  const { state } = x
+  state.reports = x.wrote(
+    26,
+    put(
+      state.reports,
+      from2,
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:5'), {
+        own: afterResult(
+          x,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:38').own,
+          job,
+          ending,
+        ),
+      }),
+    ),
+  )
+}
+
+/** spec/cluster/controller/status-exchange.mu */
+function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
+  const { self, state } = x
+  state.reports = x.wrote(
+    27,
+    put(
+      state.reports,
+      from2,
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:157:5'), {
+        absences: put(
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:157:5').absences,
+          node,
+          Absence$({
+            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:157:54').seen, node) ??
+              0,
+            clean: true,
+            active: List.of<History>(),
+          }),
+        ),
+      }),
+    ),
+  )
+  if (x.asked(28, node !== from2)) {
+    state.knowledge = x.wrote(
+      29,
+      put(
+        state.knowledge,
+        from2,
+        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:158:23'), {
+          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:158:23').roles, {
+            roles: dropKeys(
+              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:158:54').roles.roles,
+              setOf<NodeId>([node]),
+            ),
+          }),
+        }),
+      ),
+    )
+  }
+  if (x.asked(30, from2 === self)) {
+    forgetFenced(x, node)
+  }
+}
+
+/** spec/cluster/controller/status-exchange.mu */
+function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
+  const { state } = x
+  state.reports = x.wrote(
+    31,
+    put(
+      state.reports,
+      fencer,
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:162:5'), {
+        rebooting: dropKeys(
+          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:162:34').rebooting,
+          setOf<NodeId>([node]),
+        ),
+      }),
+    ),
+  )
+}
+
+/** Any operation replaces the inherited probe of its resource. (spec/cluster/controller/status-exchange.mu) */
+function noteProbed(x: ControllerWork, h: number, job: Job): void {
+  const { state } = x
+  for (const [n, report] of pairs(state.reports)) {
+    if (x.asked(32, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+      state.reports = x.wrote(
+        33,
+        put(
+          state.reports,
+          n,
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:9'), {
+            unprobed: only(report.unprobed, j => !sameResource(j, job)),
+          }),
+        ),
+      )
     }
   }
 }
@@ -2308,47 +2427,46 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      27,
+      34,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:139:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:176:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:139:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:176:51').own),
             true,
           ),
         }),
       ),
     )
-    if (x.asked(28, n === self)) {
-      state.own = x.wrote(29, withProbeFirst(asSurvivor(state.own), true))
+    if (x.asked(35, n === self)) {
+      markOwnSurvivor(x)
+      markOwnProbeFirst(x, true)
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:141:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:181:18').unprobed.items) {
       state.reports = x.wrote(
-        30,
+        36,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:142:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:182:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:142:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:182:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(31, n === self)) {
-        state.inherited = x.wrote(32, dropKeys(state.inherited, setOf<Job>([job])))
-        state.own = x.wrote(33, withPendingOperation(state.own, job))
-        x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
+      if (x.asked(37, n === self)) {
+        execute(x, job, null, -1)
       }
     }
     state.reports = x.wrote(
-      34,
+      38,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:149:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:185:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2362,13 +2480,166 @@ function admitSurvivors(x: ControllerWork): void {
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(35, 'Acting')
-  if (x.asked(36, tracksSurvivors(x))) {
+  x.become(39, 'Acting')
+  if (x.asked(40, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
+  mergeSightings(x)
+  for (const [n, h] of pairs(state.replica.cluster.hosts)) {
+    if (x.asked(41, has(state.members, n))) {
+      const node = asOnline(
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:205:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:205:43').own,
+      )
+      cib = alter(cib, {
+        nodes: replaceAt(
+          cib.nodes,
+          h,
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:206:28').departed
+            ? asShutDown(node)
+            : node,
+          'spec/cluster/controller/status-exchange.mu:206:9',
+        ),
+      })
+    } else {
+      cib = alter(cib, {
+        nodes: replaceAt(
+          cib.nodes,
+          h,
+          fromAbsences(
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:208:38'),
+            believedAbsences(x, n),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:208:73'),
+          ),
+          'spec/cluster/controller/status-exchange.mu:208:9',
+        ),
+      })
+    }
+  }
+  const down = setOf<NodeId>(
+    pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:211:78'))
+    ).map(([n2, h2]) => n2),
+  )
+  if (x.asked(42, size(down) !== 0)) {
+    x.emit(NodesDown$({ kind: 'NodesDown', nodes: down }))
+  }
+  mergeDoubts(x)
+  rememberMigrations(x, cib)
+  cib = alter(cib, {
+    now: maxOf(
+      pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
+      ([n3, r]) => r.now,
+      [],
+      'spec/cluster/controller/status-exchange.mu:215:16',
+    ),
+  })
+  cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
+  cib = alter(cib, {
+    coordinator: get(
+      state.replica.cluster.hosts,
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:217:51'),
+    ),
+  })
+  beginReplica(x, cib)
+  mergeRoles(x)
+  shareDeletions(x)
+  state.waits = x.wrote(
+    43,
+    state.reports.values.every(r3 => r3.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
+  )
+  if (x.asked(44, state.waits)) {
+    x.arm(startupTimeout, config.joining)
+  } else {
+    state.fresh = x.wrote(45, false)
+  }
+  adoptCarryover(x)
+  state.reports = x.wrote(
+    46,
+    mapValues(state.reports, (r4, n4) => withoutConsumedFields(r4, has(keysOf(state.replica.cluster.hosts), n4))),
+  )
+  state.knowledge = x.wrote(47, emptyMap<NodeId, Knowledge>())
+  forgetSeparateMessages(x)
+  updateQuorum(x)
+  afterEvent(x)
+}
+
+/**
+ * Writes the ring's quorum to the replica, and aborts the transition.
+ * (spec/cluster/controller/status-exchange.mu)
+ */
+function updateQuorum(x: ControllerWork): void {
+  setQuorum(x, quorum(x))
+  if (x.asked(48, quorum(x))) {
+    noteQuorum(x)
+  }
+  abortTransition(x, 'the membership or quorum has changed')
+  x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
+  awaitSatellites(x, false)
+}
+
+/** spec/cluster/controller/status-exchange.mu */
+function endStartup(x: ControllerWork): void {
+  const { state } = x
+  state.waits = x.wrote(49, false)
+  state.fresh = x.wrote(50, false)
+}
+
+/** spec/cluster/controller/sightings.mu */
+function recordMembers(x: ControllerWork): void {
+  const { config, state } = x
+  // a newcomer can start nothing on this ring
+  if (!x.asked(51, state.quorate || quorumPolicyOf(state.replica.cluster.cib) === 'ignore')) return
   state.seen = x.wrote(
-    37,
+    52,
+    merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
+  )
+  // no newcomer has to be saved
+  if (!x.asked(53, config.awaitsSaves && !subset(state.members, state.companions))) return
+  state.companions = x.wrote(54, state.members)
+  state.unsavedSighting = x.wrote(55, state.ring.seq)
+  x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Controller', number: state.ring.seq }))
+}
+
+/** Sends the status report, or has it wait for the save. (spec/cluster/controller/sightings.mu) */
+function reportWhenSaved(x: ControllerWork): void {
+  const { state } = x
+  recordMembers(x)
+  state.reportAwaitsSave = x.wrote(56, mustAwaitSave(x))
+  if (x.asked(57, !state.reportAwaitsSave)) {
+    sendStatusReport(x)
+  }
+}
+
+/** Announces a change of quorum since the report. A loss never waits. (spec/cluster/controller/sightings.mu) */
+function announceQuorum(x: ControllerWork): void {
+  const { state } = x
+  recordMembers(x)
+  state.quorumAwaitsSave = x.wrote(58, state.quorate && mustAwaitSave(x))
+  if (x.asked(59, !state.quorumAwaitsSave)) {
+    x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
+  }
+}
+
+/** spec/cluster/controller/sightings.mu */
+function keepCompanions(x: ControllerWork, along: SortedSet<NodeId>): void {
+  const { state } = x
+  state.companions = x.wrote(60, intersect(state.companions, along))
+}
+
+/** spec/cluster/controller/sightings.mu */
+function forgetDelayedReport(x: ControllerWork): void {
+  const { state } = x
+  state.reportAwaitsSave = x.wrote(61, false)
+  state.quorumAwaitsSave = x.wrote(62, false)
+}
+
+/** spec/cluster/controller/sightings.mu */
+function mergeSightings(x: ControllerWork): void {
+  const { state } = x
+  state.seen = x.wrote(
+    63,
     merge(
       state.seen,
       mapOf<NodeId, number>(
@@ -2379,204 +2650,191 @@ function buildStatus(x: ControllerWork): void {
     ),
   )
   state.asOf = x.wrote(
-    38,
+    64,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n2 => [n2, state.ring.seq] as const))),
   )
-  for (const [n3, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(39, has(state.members, n3))) {
-      const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:171:29'),
-        valueAt(state.reports, n3, 'spec/cluster/controller/status-exchange.mu:171:43').own,
-      )
-      cib = alter(cib, {
-        nodes: replaceAt(
-          cib.nodes,
-          h,
-          valueAt(state.reports, n3, 'spec/cluster/controller/status-exchange.mu:172:28').departed
-            ? asShutDown(node)
-            : node,
-          'spec/cluster/controller/status-exchange.mu:172:9',
+  for (const n3 of without(keysOf(state.replica.cluster.hosts), state.members).items) {
+    state.seen = x.wrote(
+      65,
+      put(
+        state.seen,
+        n3,
+        max(
+          new List<number>(state.reports.values.map(r2 => get(r2.seen, n3) ?? 0)),
+          'spec/cluster/controller/sightings.mu:96:18',
         ),
-      })
-    } else {
-      state.seen = x.wrote(
-        40,
-        put(
-          state.seen,
-          n3,
-          max(
-            new List<number>(state.reports.values.map(r2 => get(r2.seen, n3) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:174:20',
+      ),
+    )
+    state.asOf = x.wrote(
+      66,
+      put(
+        state.asOf,
+        n3,
+        max(
+          append(
+            new List<number>(absencesOf(x, n3).items.map(a => a.seq)),
+            valueAt(state.seen, n3, 'spec/cluster/controller/sightings.mu:97:61'),
           ),
+          'spec/cluster/controller/sightings.mu:97:18',
         ),
-      )
-      const absences = new List<Absence>(
-        state.reports.values.filter(r3 => has(keysOf(r3.absences), n3)).map(
-          r3 => valueAt(r3.absences, n3, 'spec/cluster/controller/status-exchange.mu:175:25')
-        ),
-      )
-      state.asOf = x.wrote(
-        41,
-        put(
-          state.asOf,
-          n3,
-          max(
-            append(
-              new List<number>(absences.items.map(a => a.seq)),
-              valueAt(state.seen, n3, 'spec/cluster/controller/status-exchange.mu:176:58'),
-            ),
-            'spec/cluster/controller/status-exchange.mu:176:20',
-          ),
-        ),
-      )
-      cib = alter(cib, {
-        nodes: replaceAt(
-          cib.nodes,
-          h,
-          fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:177:38'),
-            absences,
-            valueAt(state.seen, n3, 'spec/cluster/controller/status-exchange.mu:177:62'),
-          ),
-          'spec/cluster/controller/status-exchange.mu:177:9',
-        ),
-      })
-    }
+      ),
+    )
   }
-  const down = setOf<NodeId>(
-    pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n4, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:180:78'))
-    ).map(([n4, h2]) => n4),
-  )
-  if (x.asked(42, size(down) !== 0)) {
-    x.emit(NodesDown$({ kind: 'NodesDown', nodes: down }))
-  }
-  state.doubted = x.wrote(43, state.doubts)
-  state.memory = x.wrote(44, rememberDoubts(state.memory, cib, state.doubts, state.members))
-  state.doubts = x.wrote(45, emptySet<string>())
-  cib = alter(cib, {
-    now: maxOf(
-      pairs(state.reports).filter(([n5, r4]) => keepsTime(x, n5)),
-      ([n5, r4]) => r4.now,
-      [],
-      'spec/cluster/controller/status-exchange.mu:185:16',
-    ),
-  })
-  cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, {
-    coordinator: get(
-      state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:187:51'),
-    ),
-  })
-  state.replica = x.wrote(
-    46,
-    Replica$({
-      place: SequenceNumber$({ ring: state.ring, index: 0 }),
-      cluster: alter(state.replica.cluster, { cib }),
-    }),
-  )
-  mergeRoles(x)
-  shareDeletions(x)
-  state.waits = x.wrote(
-    47,
-    state.reports.values.every(r6 => r6.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
-  )
-  if (x.asked(48, state.waits)) {
-    x.arm(startupTimeout, config.joining)
-  } else {
-    state.fresh = x.wrote(49, false)
-  }
-  state.reports = x.wrote(
-    50,
-    mapValues(state.reports, (r7, n6) => withoutConsumedFields(r7, has(keysOf(state.replica.cluster.hosts), n6))),
-  )
-  adoptCarryover(x)
-  updateQuorum(x)
-  afterEvent(x)
+}
+
+/** spec/cluster/controller/inherited.mu */
+function outdateInherited(x: ControllerWork, changed: SortedSet<string>): void {
+  const { state } = x
+  state.inherited = x.wrote(67, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+}
+
+/** spec/cluster/controller/inherited.mu */
+function forgetInherited(x: ControllerWork, job: Job): void {
+  const { state } = x
+  state.inherited = x.wrote(68, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
 }
 
 /**
- * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu)
+ * Runs the probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
+ * only configured resources, with their current parameters. (spec/cluster/controller/inherited.mu)
  */
-function updateQuorum(x: ControllerWork): void {
+function probeInherited(x: ControllerWork): void {
   const { state } = x
-  state.replica = x.wrote(
-    51,
-    alter(state.replica, {
-      cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
-    }),
-  )
-  if (x.asked(52, quorum(x))) {
-    state.replica = x.wrote(
-      53,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
-      }),
-    )
-    state.hadQuorum = x.wrote(54, true)
-    state.neverQuorate = x.wrote(55, emptySet<NodeId>())
-  }
-  abortTransition(x, 'the membership or quorum has changed')
-  x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
-  awaitSatellites(x, false)
-}
-
-/** spec/cluster/controller/sightings.mu */
-function recordMembers(x: ControllerWork): void {
-  const { config, state } = x
-  // a newcomer can start nothing on this ring
-  if (!x.asked(56, state.quorate || quorumPolicyOf(state.replica.cluster.cib) === 'ignore')) return
-  state.seen = x.wrote(
-    57,
-    merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
-  )
-  // no newcomer has to be saved
-  if (!x.asked(58, config.awaitsSaves && !subset(state.members, state.companions))) return
-  state.companions = x.wrote(59, state.members)
-  state.unsavedSighting = x.wrote(60, state.ring.seq)
-  x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Controller', number: state.ring.seq }))
-}
-
-/** Sends the status report, or has it wait for the save. (spec/cluster/controller/sightings.mu) */
-function reportWhenSaved(x: ControllerWork): void {
-  const { state } = x
-  recordMembers(x)
-  state.reportAwaitsSave = x.wrote(61, mustAwaitSave(x))
-  if (x.asked(62, !state.reportAwaitsSave)) {
-    sendStatusReport(x)
+  for (const [job, changed] of pairs(state.inherited)) {
+    if (x.asked(69, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      execute(x, job, null, -1)
+      outdateOwn(x, setOf<string>([job.name]))
+    }
   }
 }
 
-/** Announces a change of quorum since the report. A loss never waits. (spec/cluster/controller/sightings.mu) */
-function announceQuorum(x: ControllerWork): void {
+/**
+ * Marks this node's history for its report, if the machine may have been isolated without a reset (see `cluster/rejoining`).
+ * (spec/cluster/controller/inherited.mu)
+ */
+function reportSurvival(x: ControllerWork): void {
   const { state } = x
-  recordMembers(x)
-  state.quorumAwaitsSave = x.wrote(63, state.quorate && mustAwaitSave(x))
-  if (x.asked(64, !state.quorumAwaitsSave)) {
-    x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
+  if (x.asked(70, state.survived && tracksSurvivors(x))) {
+    markOwnSurvivor(x)
+  }
+  state.survived = x.wrote(71, false)
+  if (x.asked(72, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+    markOwnProbeFirst(x, false)
+    state.resetUnproven = x.wrote(73, false)
   }
 }
 
-/** Replaces a host's history in the replica, if the host is online. */
-function setHostHistory(x: ControllerWork, host: number, now: NodeHistory): void {
+/** spec/cluster/controller/histories.mu */
+function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
-  state.replica = x.wrote(
-    65,
-    alter(state.replica, {
-      cluster: alter(state.replica.cluster, {
-        cib: alter(state.replica.cluster.cib, {
-          nodes: replaceAt(
-            state.replica.cluster.cib.nodes,
-            host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '321:56'), now),
-            '321:5',
-          ),
-        }),
-      }),
-    }),
-  )
+  setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
+  commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
+  if (x.asked(74, host === place(x))) {
+    state.own = x.wrote(75, withFailuresCleared(state.own, name2))
+  }
+}
+
+/** spec/cluster/controller/histories.mu */
+function deleteHistory(x: ControllerWork, host: number, name2: string): void {
+  const { state } = x
+  setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
+  commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
+  if (x.asked(76, host === place(x))) {
+    state.own = x.wrote(77, withoutHistory(state.own, name2))
+  }
+}
+
+/** spec/cluster/controller/histories.mu */
+function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
+  const { self, state } = x
+  const names = resourcesOf(cleanup, state.replica.cluster.cib)
+  const nodes = only(online(x), n => (cleanup.node ?? n) === n)
+  unlockRefreshed(x, cleanup, names)
+  if (x.asked(78, has(nodes, self))) {
+    state.own = x.wrote(79, afterCleanup(state.own, cleanup, names))
+  }
+  for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
+    const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
+    if (x.asked(80, !same(cleaned, hostHistory(x, h)))) {
+      abortTransition(x, 'a resource was cleaned up')
+    }
+    setHostHistory(x, h, cleaned)
+    commandSatellite(x, h, ApplyCleanup$({ kind: 'ApplyCleanup', cleanup, names }))
+  }
+}
+
+/**
+ * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
+ * (spec/cluster/controller/histories.mu)
+ */
+function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
+  const { state } = x
+  if (!x.asked(81, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(82, withStoppedInDoubt(state.own, names))
+  for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
+    setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
+  }
+}
+
+/**
+ * Runs an operation on this node. Action -1 marks one that belongs to no transition.
+ * (spec/cluster/controller/histories.mu)
+ */
+function execute(x: ControllerWork, job: Job, route: Route | null, action: number): void {
+  const { state } = x
+  state.own = x.wrote(83, withPending(x, state.own, job, route))
+  forgetInherited(x, job)
+  x.emit(Execute$({ kind: 'Execute', job, action }))
+}
+
+/** spec/cluster/controller/histories.mu */
+function cancelMonitor(x: ControllerWork, h: number, job: Job): void {
+  const { state } = x
+  setHostHistory(x, h, withoutMonitor(hostHistory(x, h), job))
+  commandSatellite(x, h, CancelJob$({ kind: 'CancelJob', job }))
+  if (!x.asked(84, h === place(x))) return // another node cancels it
+  state.own = x.wrote(85, withoutMonitor(state.own, job))
+  x.emit(CancelRecurring$({ kind: 'CancelRecurring', job }))
+}
+
+/** spec/cluster/controller/histories.mu */
+function markUnfenced(x: ControllerWork, h: number): void {
+  const { state } = x
+  setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
+  commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
+  if (x.asked(86, h === place(x))) {
+    state.own = x.wrote(87, withUnfencedMark(withoutProbeFirst(state.own)))
+  }
+}
+
+/** spec/cluster/controller/histories.mu */
+function markShutdown(x: ControllerWork, h: number): void {
+  const { state } = x
+  setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
+  if (x.asked(88, h === place(x))) {
+    state.own = x.wrote(89, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  }
+}
+
+/**
+ * These three change only `own`. The replica follows by this node's report, or has been changed by the caller.
+ * (spec/cluster/controller/histories.mu)
+ */
+function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
+  const { state } = x
+  state.own = x.wrote(90, withOutdatedParameters(state.own, names))
+}
+
+/** spec/cluster/controller/histories.mu */
+function markOwnSurvivor(x: ControllerWork): void {
+  const { state } = x
+  state.own = x.wrote(91, asSurvivor(state.own))
+}
+
+/** spec/cluster/controller/histories.mu */
+function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
+  const { state } = x
+  state.own = x.wrote(92, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2587,22 +2845,8 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(66, has(keysOf(state.reports), from2))) {
-      state.reports = x.wrote(
-        67,
-        put(
-          state.reports,
-          from2,
-          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:27:9'), {
-            own: afterResult(
-              x,
-              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:27:42').own,
-              job,
-              ending,
-            ),
-          }),
-        ),
-      )
+    if (x.asked(93, has(keysOf(state.reports), from2))) {
+      amendHistory(x, from2, job, ending)
     }
   } else {
     const previous = lastAction(outcomesOf(hostHistory(x, h), job))
@@ -2612,185 +2856,72 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     const command = RunOperation$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = !state.followsFallback &&
-      mine.items.some(id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:36:76')))
+      mine.items.some(id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:27:76')))
     const isKnownFailure = state.ringProtocol >= rolesProtocol &&
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(68, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
-      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:45:53')))
+    if (x.asked(94, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:36:53')))
     }
-    if (x.asked(69, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(95, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(70, from2 === self)) {
-        state.own = x.wrote(71, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(96, from2 === self)) {
+        outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(72, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(97, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(73, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(98, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
-    if (x.asked(74, size(mine) !== 0)) {
+    if (x.asked(99, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h), state.ringProtocol))
     }
   }
 }
 
 /**
- * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu)
+ * Takes the delays and the usable devices from a new plan, or from the CIB if there is none.
+ * (spec/cluster/controller/fencing.mu)
  */
-function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
+function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
-  if (route !== null) {
-    const nodes = state.replica.cluster.cib.nodes
-    const next = continuations(
-      state.steps,
-      job,
-      first(
-        new List<number>(
-          indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:65:83').name === route.source
-          ),
-        ),
-      ),
-    )
-    state.lasting = x.wrote(
-      75,
-      union(
-        union(state.lasting, next),
-        setOf<number>(
-          pairs(keepKeys(state.steps, withPredecessors(state.steps, next))).filter(
-            ([id, s]) => same(s.deed, PseudoAction$({ kind: 'Passes' }))
-          ).map(([id, s]) => id),
-        ),
-      ),
-    )
-  } else {}
-  if (!x.asked(76, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
-  const names = setOf<string>([job.name])
-  // another node or instance is still in doubt
-  if (!x.asked(
-    77,
-    !pairs(state.steps).some(
-      ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
+  state.delays = x.wrote(
+    100,
+    planned !== null
+      ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
+      : emptyMap<number, number>(),
+  )
+  state.barred = x.wrote(
+    101,
+    given(
+      place(x),
+      it =>
+        it === null
+          ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
+          : planned !== null ? barredOn(planned, it) : barredWithoutPlan(state.replica.cluster.cib, it),
     ),
-  )) return
-  if (x.asked(78, !state.stale)) {
-    state.doubted = x.wrote(79, without(state.doubted, names))
-  }
+  )
 }
 
 /**
- * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu)
+ * Passes the set of required fencing to the fence scheduler if it has changed.
+ * (spec/cluster/controller/fencing.mu)
  */
-function recordFenced(x: ControllerWork, node: NodeId): void {
-  const { self, state } = x
-  state.fenced = x.wrote(80, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(81, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:82:13')
-  const alive = has(online(x), node)
-  reconsiderSatellites(x, node)
-  state.replica = x.wrote(
-    82,
-    alter(state.replica, {
-      cluster: alter(state.replica.cluster, {
-        cib: alter(state.replica.cluster.cib, {
-          nodes: replaceAt(
-            state.replica.cluster.cib.nodes,
-            h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:85:46')),
-            'spec/cluster/controller/results.mu:85:5',
-          ),
-        }),
-      }),
-    }),
-  )
-  if (x.asked(83, !alive)) {
-    x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
-  }
-  state.roles = x.wrote(84, dropKeys(state.roles, setOf<NodeId>([node])))
-  unlock(
-    x,
-    setOf<string>(pairs(state.locks).filter(([name2, lock]) => lock.node === node).map(([name2, lock]) => name2)),
-  )
-  commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(85, alive || size(over) === 0)) {
-    abortTransition(x, 'a node was fenced unexpectedly or while it was online')
-  }
-  finish(x, over)
-  requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(86, node === self)) {
-    x.emit(FencedAlive$({ kind: 'FencedAlive' }))
-    x.emit(Drain$({ kind: 'Drain' }))
-  }
-}
-
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu) */
-function recordUnfenced(x: ControllerWork, node: NodeId): void {
-  const { self, state } = x
-  // the transition does not wait for this unfencing
-  if (!x.asked(
-    87,
-    has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:107:36').action === 'on' &&
-      has(keysOf(state.replica.cluster.hosts), node),
-  )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:109:13')
-  finish(
-    x,
-    setOf<number>(
-      pairs(keepKeys(state.steps, state.index.fences)).filter(
-        ([id, s]) => s.begun && same(s.deed, FenceNode$({ kind: 'Fences', host: h, action: 'on' }))
-      ).map(([id, s]) => id),
-    ),
-  )
-  requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(88, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
-    abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
-  }
-  setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
-  commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(89, node === self)) {
-    state.own = x.wrote(90, withUnfencedMark(withoutProbeFirst(state.own)))
-  }
-}
-
-/** spec/cluster/controller/reboots.mu */
-function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
-  const { self, state } = x
-  if (x.asked(91, node === self)) {
-    x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
-  }
-}
-
-/** spec/cluster/controller/reboots.mu */
-function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
+function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (x.asked(92, has(nodesBeingRebooted(state.reports), node))) {
-    abortTransition(x, 'a member may run resources again')
+  if (!x.asked(102, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(103, requests)
+  if (x.asked(104, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(105, false)
   }
-  state.reports = x.wrote(
-    93,
-    put(
-      state.reports,
-      fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/reboots.mu:28:5'), {
-        rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/reboots.mu:28:34').rebooting,
-          setOf<NodeId>([node]),
-        ),
-      }),
-    ),
-  )
+  x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/fencing.mu)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId, undelayed: boolean): void {
   const { state } = x
@@ -2809,33 +2940,250 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
                 barredWithoutPlan(state.replica.cluster.cib, it)
             : it === null
                 ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
-                : unmatched('spec/cluster/controller/requests.mu:45:20'),
+                : unmatched('spec/cluster/controller/fencing.mu:79:20'),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:52:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:86:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu */
-function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
+/**
+ * Records that a node has been fenced: it is down and clean, and runs no resources.
+ * (spec/cluster/controller/fencing.mu)
+ */
+function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  const names = resourcesOf(cleanup, state.replica.cluster.cib)
-  const nodes = only(online(x), n => (cleanup.node ?? n) === n)
-  unlockRefreshed(x, cleanup, names)
-  if (x.asked(94, has(nodes, self))) {
-    state.own = x.wrote(95, afterCleanup(state.own, cleanup, names))
+  state.fenced = x.wrote(106, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(107, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:96:13')
+  const alive = has(online(x), node)
+  reconsiderSatellites(x, node)
+  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:99:30')))
+  if (x.asked(108, !alive)) {
+    x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
-  for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
-    const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(96, !same(cleaned, hostHistory(x, h)))) {
-      abortTransition(x, 'a resource was cleaned up')
+  dropRoles(x, setOf<NodeId>([node]))
+  unlock(
+    x,
+    setOf<string>(pairs(state.locks).filter(([name2, lock]) => lock.node === node).map(([name2, lock]) => name2)),
+  )
+  commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
+  const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
+  if (x.asked(109, alive || size(over) === 0)) {
+    abortTransition(x, 'a node was fenced unexpectedly or while it was online')
+  }
+  finish(x, over)
+  requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
+  if (x.asked(110, node === self)) {
+    x.emit(FencedAlive$({ kind: 'FencedAlive' }))
+    x.emit(Drain$({ kind: 'Drain' }))
+  }
+}
+
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/fencing.mu) */
+function recordUnfenced(x: ControllerWork, node: NodeId): void {
+  const { state } = x
+  // the transition does not wait for this unfencing
+  if (!x.asked(
+    111,
+    has(keysOf(state.fencing), node) &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:121:36').action === 'on' &&
+      has(keysOf(state.replica.cluster.hosts), node),
+  )) return
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:123:13')
+  finish(
+    x,
+    setOf<number>(
+      pairs(keepKeys(state.steps, state.index.fences)).filter(
+        ([id, s]) => s.begun && same(s.deed, FenceNode$({ kind: 'Fences', host: h, action: 'on' }))
+      ).map(([id, s]) => id),
+    ),
+  )
+  requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
+  if (x.asked(112, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+    abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
+  }
+  markUnfenced(x, h)
+}
+
+/** spec/cluster/controller/fencing.mu */
+function forgetFenced(x: ControllerWork, node: NodeId): void {
+  const { state } = x
+  state.fenced = x.wrote(113, without(state.fenced, setOf<NodeId>([node])))
+}
+
+/** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
+function reportFenced(x: ControllerWork): void {
+  const { self, state } = x
+  for (const h of keepKeys(state.replica.cluster.hosts, state.fenced).values) {
+    setHostState(
+      x,
+      h,
+      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:141:32')),
+    )
+  }
+  dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
+  state.fenced = x.wrote(114, emptySet<NodeId>())
+}
+
+/** spec/cluster/controller/fencing.mu */
+function recordFailedDeadMan(x: ControllerWork): void {
+  const { state } = x
+  state.deadManFailed = x.wrote(115, true)
+  abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
+}
+
+/** spec/cluster/controller/fencing.mu */
+function recordFailedUnfencing(x: ControllerWork): void {
+  const { state } = x
+  state.unfencingFailed = x.wrote(116, true)
+  abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
+}
+
+/** spec/cluster/controller/migrations.mu */
+function doubt(x: ControllerWork, name2: string): void {
+  const { state } = x
+  state.doubted = x.wrote(117, union(state.doubted, setOf<string>([name2])))
+}
+
+/** spec/cluster/controller/migrations.mu */
+function doubtMigratable(x: ControllerWork, coming: Cib): void {
+  const { state } = x
+  state.doubted = x.wrote(118, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+}
+
+/** spec/cluster/controller/migrations.mu */
+function mergeDoubts(x: ControllerWork): void {
+  const { state } = x
+  state.doubted = x.wrote(119, emptySet<string>())
+  for (const known of state.knowledge.values) {
+    state.doubted = x.wrote(120, union(state.doubted, known.doubted))
+  }
+}
+
+/** spec/cluster/controller/migrations.mu */
+function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
+  const { state } = x
+  const work = plan.transition.work
+  state.doubted = x.wrote(121, plan.doubted)
+  state.exposed = x.wrote(122, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(123, routesOf(state.steps, work))
+}
+
+/** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
+function suspendMigrations(x: ControllerWork): void {
+  const { state } = x
+  state.exposed = x.wrote(124, size(state.doubted) !== 0)
+  state.routes = x.wrote(125, emptyMap<number, Route>())
+}
+
+/**
+ * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
+ * its migrations or repeated probes are complete. (spec/cluster/controller/migrations.mu)
+ */
+function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
+  const { state } = x
+  if (route !== null) {
+    const nodes = state.replica.cluster.cib.nodes
+    const next = continuations(
+      state.steps,
+      job,
+      first(
+        new List<number>(
+          indices(nodes).items.filter(
+            h => itemAt(nodes, h, 'spec/cluster/controller/migrations.mu:48:83').name === route.source
+          ),
+        ),
+      ),
+    )
+    protectSteps(
+      x,
+      union(
+        next,
+        setOf<number>(
+          pairs(keepKeys(state.steps, withPredecessors(state.steps, next))).filter(
+            ([id, s]) => same(s.deed, PseudoAction$({ kind: 'Passes' }))
+          ).map(([id, s]) => id),
+        ),
+      ),
+    )
+  } else {}
+  if (!x.asked(126, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  const names = setOf<string>([job.name])
+  // another node or instance is still in doubt
+  if (!x.asked(
+    127,
+    !pairs(state.steps).some(
+      ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
+    ),
+  )) return
+  if (x.asked(128, !state.stale)) {
+    state.doubted = x.wrote(129, without(state.doubted, names))
+  }
+}
+
+/**
+ * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
+ * (spec/cluster/controller/vacancy.mu)
+ */
+function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
+  const { state } = x
+  if (!x.asked(130, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  state.vacant = x.wrote(
+    131,
+    leaving
+      ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
+      : dropKeys(state.vacant, setOf<string>([ticket])),
+  )
+  abortTransition(x, 'a ticket was granted, revoked or put on standby')
+}
+
+/** spec/cluster/controller/vacancy.mu */
+function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
+  const { state } = x
+  const work = plan.transition.work
+  for (const [ticket, done2] of pairs(state.vacant)) {
+    state.vacant = x.wrote(
+      132,
+      put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
+    )
+    if (x.asked(133, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+      const result = confirmsVacancy(x, ticket)
+      state.vacant = x.wrote(134, put(state.vacant, ticket, result))
     }
-    setHostHistory(x, h, cleaned)
-    commandSatellite(x, h, ApplyCleanup$({ kind: 'ApplyCleanup', cleanup, names }))
+    if (x.asked(135, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+      x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
+    }
   }
+}
+
+/** Only a plan shows that a ticket can be handed over. (spec/cluster/controller/vacancy.mu) */
+function doubtVacancies(x: ControllerWork): void {
+  const { state } = x
+  state.vacant = x.wrote(
+    136,
+    mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
+  )
+}
+
+/** spec/cluster/controller/reboots.mu */
+function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
+  const { self, state } = x
+  if (x.asked(137, node === self)) {
+    x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
+  }
+}
+
+/** spec/cluster/controller/reboots.mu */
+function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
+  const { state } = x
+  if (x.asked(138, has(nodesBeingRebooted(state.reports), node))) {
+    abortTransition(x, 'a member may run resources again')
+  }
+  amendRebooting(x, fencer, node)
 }
 
 /**
@@ -2850,22 +3198,6 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 }
 
 /**
- * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu)
- */
-function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
-  const { state } = x
-  if (!x.asked(97, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
-  state.vacant = x.wrote(
-    98,
-    leaving
-      ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
-      : dropKeys(state.vacant, setOf<string>([ticket])),
-  )
-  abortTransition(x, 'a ticket was granted, revoked or put on standby')
-}
-
-/**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
  * (spec/cluster/controller/requests.mu)
  */
@@ -2874,11 +3206,11 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(99, !state.quorate)) {
+  if (x.asked(139, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(100, state.phase === 'Acting')) return // the configuration changes only while the controller acts
-  state.roles = x.wrote(101, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
+  if (!x.asked(140, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
     x,
@@ -2887,22 +3219,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:127:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
-      state.reports = x.wrote(
-        102,
-        put(
-          state.reports,
-          n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:128:9'), {
-            unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:128:32').unprobed,
-              setOf<Job>([job]),
-            ),
-          }),
-        ),
-      )
+      noteProbed(x, h, job)
       setHostHistory(
         x,
         h,
@@ -2916,26 +3236,13 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 }
 
 /**
- * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu)
- */
-function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
-  const { state } = x
-  if (!x.asked(103, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(104, withStoppedInDoubt(state.own, names))
-  for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
-    setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
-  }
-}
-
-/**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
  * (spec/cluster/controller/requests.mu)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(105, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(106, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  outdateOwn(x, changed)
+  outdateInherited(x, changed)
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2945,58 +3252,57 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      107,
+      141,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:168:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:126:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:169:36'),
-        'spec/cluster/controller/requests.mu:169:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:127:36'),
+        'spec/cluster/controller/requests.mu:127:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:171:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:129:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:170:9',
+          'spec/cluster/controller/requests.mu:128:9',
         ),
       })
-    } else if (x.asked(108, has(keysOf(state.reports), n))) {
+    } else if (x.asked(142, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:175:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:175:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:133:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:133:48').own,
           ),
-          'spec/cluster/controller/requests.mu:175:9',
+          'spec/cluster/controller/requests.mu:133:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(109, !same(given2.hosts, before2.hosts))) {
-    state.steps = x.wrote(
-      110,
+  if (x.asked(143, !same(given2.hosts, before2.hosts))) {
+    replaceSteps(
+      x,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:180:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:138:50')] as const
           ),
         ),
       ),
     )
-    state.index = x.wrote(111, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.pausedPromotions = x.wrote(112, emptyMap<string, SortedSet<NodeId>>())
-  state.replica = x.wrote(113, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  resumePromotions(x)
+  setCluster(x, alter(given2, { cib }))
   recordDeletions(x, before2.cib, changed)
 }
 
@@ -3008,25 +3314,25 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(114, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(144, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    115,
+    145,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(116, true)
+  state.held = x.wrote(146, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
     unclean: setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:35:58'))
+        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:44:58'))
       ).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
     wait: int(
       Math.max(0, durationValue(settings(x), 'satellite-grace', 20000)) * 1,
-      'spec/cluster/controller/satellites.mu:37:13',
+      'spec/cluster/controller/satellites.mu:46:13',
     ),
     redefined,
   }))
@@ -3040,17 +3346,17 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the cluster has no satellites
-  if (!x.asked(117, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
+  if (!x.asked(147, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    118,
+    148,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
           cluster.cib.nodes,
-          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:47:70'),
-          'spec/cluster/controller/satellites.mu:47:52',
+          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:56:70'),
+          'spec/cluster/controller/satellites.mu:56:52',
         ),
       ),
   )) return
@@ -3058,17 +3364,17 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     without(
       setOf<NodeId>(
         pairs(state.remotes).filter(
-          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:48:61'))
+          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:57:61'))
         ).map(([h, n]) => n),
       ),
       online(x),
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(119, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(120, true)
+  if (!x.asked(149, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(150, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(121, self === min(state.members, 'spec/cluster/controller/satellites.mu:52:16'))) {
+  if (x.asked(151, self === min(state.members, 'spec/cluster/controller/satellites.mu:61:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3076,10 +3382,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(122, has(state.remotes, host))) {
+  if (x.asked(152, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
-      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:57:54'),
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:66:54'),
       directive,
     }))
   }
@@ -3093,45 +3399,53 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(123, node === self)) {
+    if (x.asked(153, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
-    setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
+    markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(124, node === self)) return // another node shuts down
-    state.own = x.wrote(125, withTransientValue(state.own, 'shutdown', booleanValue(true)))
-    x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:33:9'))
+    if (!x.asked(154, node === self)) return // another node shuts down
+    x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
 
-/** spec/cluster/controller/time.mu */
-function sendCarryover(x: ControllerWork): void {
-  const { state } = x
-  if (!x.asked(126, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: CarriedOver$({
-      kind: 'CarriedOver',
-      ring: state.ring,
-      carryover: Carryover$({ time: state.time, locks: state.locks }),
-    }),
+/**
+ * The step `ShutDownNode`. While a migration may still arrive, the node cannot claim to run nothing. It then leaves uncleanly, and
+ * will be fenced. (spec/cluster/controller/shutdown.mu)
+ */
+function completeShutdown(x: ControllerWork, h: number): void {
+  const { self, state } = x
+  if (x.asked(155, state.exposed)) {
+    if (!x.asked(156, h === place(x))) return // another node leaves
+    x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
+    x.emit(Drain$({ kind: 'Drain' }))
+    return
+  }
+  setHostState(
+    x,
+    h,
+    asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
+  )
+  commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
+  if (!x.asked(157, h === place(x))) return // another node leaves
+  state.released = x.wrote(158, true)
+  x.emit(Departing$({
+    kind: 'Departing',
+    vacant: size(activeIn(state.own)) === 0 &&
+      size(state.inherited) === 0 &&
+      size(holdersAmong(x, setOf<NodeId>([self]))) === 0,
   }))
+  x.emit(SubmitRequest$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
 }
 
 /** spec/cluster/controller/time.mu */
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
-  const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(127, adopted.time)
-  state.locks = x.wrote(128, adopted.locks)
-  state.carried = x.wrote(129, emptyMap<NodeId, Carryover>())
-  state.replica = x.wrote(
-    130,
-    alter(state.replica, {
-      cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
-    }),
-  )
+  const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:54:19').carryover
+  state.time = x.wrote(159, adopted.time)
+  state.locks = x.wrote(160, adopted.locks)
+  setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
 
@@ -3139,15 +3453,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(131, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(132, calendarOf(cib) !== null)
+  if (!x.asked(161, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(162, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(133, self === senior(x))) {
+  if (x.asked(163, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3159,34 +3473,58 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(134, now)
-  state.awaitingTime = x.wrote(135, false)
-  state.locks = x.wrote(136, datedAt(state.locks, now.utc))
+  state.time = x.wrote(164, now)
+  state.awaitingTime = x.wrote(165, false)
+  state.locks = x.wrote(166, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(137, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(167, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
+}
+
+/** spec/cluster/controller/time.mu */
+function tick(x: ControllerWork, now: number): void {
+  const { state } = x
+  if (x.asked(
+    168,
+    size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
+      isExpiryDue(x, now),
+  )) {
+    abortTransition(x, 'time has advanced')
+    resumePromotions(x)
+  }
+  takeBackDates(x, now)
+  setSeconds(x, now)
+}
+
+/** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
+function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
+  const { state } = x
+  state.locks = x.wrote(169, plan.locks)
+  if (x.asked(170, !urgent && state.locks.values.some(lock => lock.since === null))) {
+    requestReading(x)
+  }
+  state.nextExpiry = x.wrote(171, nextExpiryIn(plan.transition.work))
+}
+
+/** spec/cluster/controller/time.mu */
+function forgetExpiry(x: ControllerWork): void {
+  const { state } = x
+  state.nextExpiry = x.wrote(172, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(138, keepsTime(x, node))) {
-    state.replica = x.wrote(
-      139,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, {
-          cib: alter(state.replica.cluster.cib, { now: Math.max(now, ending.at) }),
-        }),
-      }),
-    )
+  if (x.asked(173, keepsTime(x, node))) {
+    setSeconds(x, Math.max(now, ending.at))
   }
   // the result has kept its date
-  if (!x.asked(140, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
-  const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:122:31'))
+  if (!x.asked(174, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:141:31'))
   state.postdated = x.wrote(
-    141,
+    175,
     put(
       state.postdated,
       node,
@@ -3208,18 +3546,18 @@ function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult
 function takeBackDates(x: ControllerWork, now: number): void {
   const { state } = x
   for (const [node, dates] of pairs(keepKeys(state.postdated, keysOf(state.replica.cluster.hosts)))) {
-    const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:131:15')
+    const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:150:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(142, corrected < date)) {
+      if (x.asked(176, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          143,
+          177,
           put(
             state.postdated,
             node,
             merge(
-              dropKeys(valueAt(state.postdated, node, 'spec/cluster/controller/time.mu:136:30'), setOf<number>([date])),
+              dropKeys(valueAt(state.postdated, node, 'spec/cluster/controller/time.mu:155:30'), setOf<number>([date])),
               mapOf<number, number>([[corrected, reported]]),
             ),
           ),
@@ -3231,17 +3569,25 @@ function takeBackDates(x: ControllerWork, now: number): void {
 }
 
 /** spec/cluster/controller/time.mu */
+function releaseLock(x: ControllerWork, name2: string): void {
+  const { state } = x
+  if (x.asked(178, has(state.locks, name2))) {
+    state.locks = x.wrote(179, dropKeys(state.locks, setOf<string>([name2])))
+  }
+}
+
+/** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(144, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(145, dropKeys(state.locks, names))
+  if (!x.asked(180, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(181, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(146, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(182, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3260,18 +3606,18 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(147, true)
+      state.partial = x.wrote(183, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        148,
-        self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, replanPause),
+        184,
+        self === min(state.members, 'spec/cluster/controller/replanning.mu:24:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
           replanPause,
           delay(
-            int(seconds * 1000, 'spec/cluster/controller/replanning.mu:21:31'),
-            'spec/cluster/controller/replanning.mu:21:11',
+            int(seconds * 1000, 'spec/cluster/controller/replanning.mu:25:31'),
+            'spec/cluster/controller/replanning.mu:25:11',
           ),
         )
       }
@@ -3285,10 +3631,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(149, false)
+  state.partial = x.wrote(185, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(150, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(186, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3299,20 +3645,20 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    151,
+    187,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
           state.replica.cluster.cib.nodes,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/replanning.mu:36:77'),
-          'spec/cluster/controller/replanning.mu:36:51',
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/replanning.mu:40:77'),
+          'spec/cluster/controller/replanning.mu:40:51',
         ),
         name2,
       ) >
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    152,
+    188,
     put(
       state.pausedPromotions,
       name2,
@@ -3322,9 +3668,14 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 }
 
 /** spec/cluster/controller/replanning.mu */
-function endPause(x: ControllerWork): void {
+function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(153, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(189, emptyMap<string, SortedSet<NodeId>>())
+}
+
+/** spec/cluster/controller/replanning.mu */
+function endPause(x: ControllerWork): void {
+  resumePromotions(x)
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
@@ -3339,12 +3690,12 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
             ([n, h]) => itemAt(
               state.replica.cluster.cib.nodes,
               h,
-              'spec/cluster/controller/activation.mu:49:57',
+              'spec/cluster/controller/activation.mu:50:57',
             ).name ===
               route.target
           ).map(([n, h]) => n),
         ),
-        'spec/cluster/controller/activation.mu:49:9',
+        'spec/cluster/controller/activation.mu:50:9',
       )
     : node
   const isGated = state.ringProtocol >= gateProtocol
@@ -3356,8 +3707,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(154, isGated)) {
-    state.memory = x.wrote(155, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(190, isGated)) {
+    state.memory = x.wrote(191, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3366,7 +3717,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(156, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(192, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3385,18 +3736,17 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(157, append(state.refusals, action))
-  state.steps = x.wrote(
-    158,
+  state.refusals = x.wrote(193, append(state.refusals, action))
+  replaceSteps(
+    x,
     dropKeys(
       state.steps,
       only(
         withSuccessors(state.steps, setOf<number>([id])),
-        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:76:98').begun,
+        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:78:91').begun,
       ),
     ),
   )
-  state.index = x.wrote(159, indexOf(state.steps))
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
 
@@ -3408,21 +3758,50 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    160,
-    isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:84:44') : 0,
+    194,
+    isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:86:44') : 0,
   )
-  state.refusals = x.wrote(161, List.of<RefusedAction>())
+  state.refusals = x.wrote(195, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
-function reportIfNeverQuorate(x: ControllerWork): void {
+function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  // the gate does not need to know
-  if (!x.asked(
-    162,
-    state.ringProtocol >= gateProtocol && !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped,
-  )) return
-  x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
+  state.memory = x.wrote(196, now)
+}
+
+/** spec/cluster/controller/activation.mu */
+function rememberErased(x: ControllerWork, name2: string, h: number): void {
+  const { state } = x
+  state.memory = x.wrote(
+    197,
+    alter(state.memory, {
+      erased: put(
+        state.memory.erased,
+        name2,
+        union(get(state.memory.erased, name2) ?? emptySet<NodeId>(), setOf<NodeId>([nodeAt(x, h)])),
+      ),
+    }),
+  )
+}
+
+/** spec/cluster/controller/activation.mu */
+function rememberMigrations(x: ControllerWork, cib: Cib): void {
+  const { state } = x
+  state.memory = x.wrote(198, rememberDoubts(state.memory, cib, state.doubted, state.members))
+}
+
+/** spec/cluster/controller/activation.mu */
+function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
+  const { state } = x
+  state.neverQuorate = x.wrote(199, nodes)
+}
+
+/** spec/cluster/controller/activation.mu */
+function noteQuorum(x: ControllerWork): void {
+  const { state } = x
+  state.hadQuorum = x.wrote(200, true)
+  state.neverQuorate = x.wrote(201, emptySet<NodeId>())
 }
 
 /**
@@ -3432,10 +3811,10 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(163, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(202, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:97:20'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:107:20'),
     job,
     null,
   )
@@ -3444,32 +3823,32 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(164, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(203, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    165,
+    204,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(166, target !== node)) {
-    state.roles = x.wrote(167, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(205, target !== node)) {
+    state.roles = x.wrote(206, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
 /** spec/cluster/controller/roles.mu */
 function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:43:13')
   // the result changes no role
   if (!x.asked(
-    168,
-    isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:46:19')) &&
+    207,
+    isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:44:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    169,
+    208,
     setRecord(
       state.roles,
       node,
@@ -3488,10 +3867,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(170, history.class !== 'stonith')) {
+      if (x.asked(209, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          171,
+          210,
           setRecord(
             state.roles,
             n,
@@ -3500,7 +3879,7 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
               recordOf(state.roles, n, i),
               history,
               cib,
-              isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/roles.mu:64:93')),
+              isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/roles.mu:62:93')),
             ),
           ),
         )
@@ -3509,53 +3888,43 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/cluster/controller/roles.mu */
-function reportRoles(x: ControllerWork): void {
-  const { config, state } = x
-  // there is nothing to report
-  if (!x.asked(
-    172,
-    config.carriesRoles && state.ringProtocol >= rolesProtocol && (size(state.roles) !== 0 || state.mayHaveForgotten),
-  )) return
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: RolesKnown$({
-      kind: 'RolesKnown',
-      ring: state.ring,
-      report: RoleReport$({ roles: state.roles, mayHaveForgotten: state.mayHaveForgotten }),
-    }),
-  }))
+/** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
+function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
+  const { state } = x
+  state.roles = x.wrote(211, dropKeys(state.roles, nodes))
 }
 
-/**
- * The members of an older ring must plan alike, so they cannot refuse what its oldest member admits.
- * (spec/cluster/controller/roles.mu)
- */
-function reportDroppedRoles(x: ControllerWork): void {
+/** spec/cluster/controller/roles.mu */
+function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
-    x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
-  }
+  state.roles = x.wrote(212, keepKeys(state.roles, nodes))
+}
+
+/** spec/cluster/controller/roles.mu */
+function doubtOwnRoles(x: ControllerWork): void {
+  const { state } = x
+  state.mayHaveForgotten = x.wrote(213, true)
 }
 
 /** spec/cluster/controller/roles.mu */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(173, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(214, state.ringProtocol >= rolesProtocol)) {
+    const reported = mapValues(state.knowledge, known => known.roles)
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
-        state.members.items.map(n => [n, rolesOfMember(state.roleReports, n, state.doubted)] as const),
+        state.members.items.map(n => [n, rolesOfMember(reported, n, state.doubted)] as const),
       ),
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
         without(keysOf(state.replica.cluster.hosts), state.members).items.map(
           n2 => [
             n2,
             rolesOfAbsent(
-              state.roleReports,
+              reported,
               n2,
               mapOf<NodeId, Absence>(
                 pairs(state.reports).filter(([sender, r]) => has(r.absences, n2)).map(
-                  ([sender, r]) => [sender, valueAt(r.absences, n2, 'spec/cluster/controller/roles.mu:88:56')] as const
+                  ([sender, r]) => [sender, valueAt(r.absences, n2, 'spec/cluster/controller/roles.mu:82:53')] as const
                 ),
               ),
             ),
@@ -3563,18 +3932,17 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(174, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(215, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(175, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(216, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    176,
+    217,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(177, false)
+    state.mayHaveForgotten = x.wrote(218, false)
   }
-  state.roleReports = x.wrote(178, emptyMap<NodeId, RoleReport>())
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
 
@@ -3582,14 +3950,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(179, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(219, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(180, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(181, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(220, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(221, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3609,22 +3977,19 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  if (x.asked(182, state.ringProtocol >= successorsProtocol)) {
-    state.deletions = x.wrote(183, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  if (x.asked(222, state.ringProtocol >= successorsProtocol)) {
+    state.deletions = x.wrote(223, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
   }
-  state.deletions = x.wrote(184, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(224, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
 /** spec/cluster/controller/deletions.mu */
-function reportDeletions(x: ControllerWork): void {
+function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  // there is nothing to report
-  if (!x.asked(185, size(state.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) return
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: state.deletions }),
-  }))
+  if (x.asked(225, size(known) !== 0)) {
+    state.deletions = x.wrote(226, union(state.deletions, known))
+  }
 }
 
 /**
@@ -3633,29 +3998,19 @@ function reportDeletions(x: ControllerWork): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(186, stillDeleted(state.deletions, state.replica.cluster.cib))
-  state.replica = x.wrote(
-    187,
-    alter(state.replica, {
-      cluster: alter(state.replica.cluster, {
-        cib: withDeletions(
-          state.replica.cluster.cib,
-          state.ringProtocol >= deletionProtocol ? state.deletions : emptySet<Deletion>(),
-        ),
-      }),
-    }),
-  )
+  state.deletions = x.wrote(227, stillDeleted(state.deletions, state.replica.cluster.cib))
+  setDeletions(x, state.ringProtocol >= deletionProtocol ? state.deletions : emptySet<Deletion>())
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(188, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(228, size(state.deletions) !== 0)) return // no deletion is in progress
   let unprobed: SortedSet<string> = emptySet<string>()
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(189, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(229, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -3666,12 +4021,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(190, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(230, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(191, isFallback)) {
+  if (x.asked(231, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -3680,7 +4035,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    192,
+    232,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -3693,36 +4048,36 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(193, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(194, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(233, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(234, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      195,
+      235,
       put(
         state.expectedDigests,
         from2,
-        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:41:37'), 1),
+        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:42:37'), 1),
       ),
     )
   } else {
-    state.dissenter = x.wrote(196, from2)
+    state.dissenter = x.wrote(236, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
-    x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
+    x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:47:7'))
   }
 }
 
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(197, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(198, false)
+  if (x.asked(237, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(238, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(199, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(239, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(200, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(201, true)
+  if (x.asked(240, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(241, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -3731,15 +4086,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(202, true)
+    state.planFailed = x.wrote(242, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(203, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(243, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(204, false)
-    if (x.asked(205, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(244, false)
+    if (x.asked(245, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -3747,21 +4102,25 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 }
 
 /** spec/cluster/controller/failed-plans.mu */
-function reportIfUnableToPlan(x: ControllerWork): void {
+function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  if (x.asked(206, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
-    x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
-  }
+  state.followsFallback = x.wrote(246, isFallback)
+}
+
+/** spec/cluster/controller/failed-plans.mu */
+function forgetPlanners(x: ControllerWork): void {
+  const { state } = x
+  state.unableToPlan = x.wrote(247, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    207,
+    248,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(208, state.phase === 'Acting')) {
+  if (x.asked(249, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -3770,27 +4129,17 @@ function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
-  state.exposed = x.wrote(209, size(state.doubted) !== 0)
-  state.vacant = x.wrote(
-    210,
-    mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
-  )
-  state.routes = x.wrote(211, emptyMap<number, Route>())
-  state.lasting = x.wrote(212, emptySet<number>())
-  state.delays = x.wrote(213, emptyMap<number, number>())
-  state.nextExpiry = x.wrote(214, null)
+  suspendMigrations(x)
+  doubtVacancies(x)
+  forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  state.partial = x.wrote(215, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
-  state.barred = x.wrote(
-    216,
-    given(
-      place(x),
-      it =>
-        it === null
-          ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
-          : barredWithoutPlan(state.replica.cluster.cib, it),
-    ),
-  )
+  if (x.asked(250, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+    arrange(
+      x,
+      List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
+    )
+  }
+  prepareFencing(x, null)
   x.emit(FallbackBegun$({
     kind: 'FallbackBegun',
     fenced: setOf<NodeId>(keepKeys(state.steps, state.index.fences).values.map(s2 => nodeAt(x, hostOf(s2) ?? 0))),
@@ -3798,15 +4147,16 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
-function hurryPlan(x: ControllerWork): void {
+function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(217, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(218, 'UrgentPlan')
-  if (x.asked(219, !has(state.armed, urgency))) {
-    x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:68:29'))
+  if (!x.asked(251, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(252, 'UrgentPlan')
+  state.abandonedFor = x.wrote(253, reason)
+  if (x.asked(254, !has(state.armed, urgency))) {
+    x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:77:29'))
   }
-  x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:69:5'))
-  if (x.asked(220, !has(state.armed, ticketWait))) {
+  x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:78:5'))
+  if (x.asked(255, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -3814,7 +4164,7 @@ function hurryPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(221, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(256, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -3822,11 +4172,54 @@ function abandonUrgentPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(222, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(257, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
   x.emit(AbandonPlan$({ kind: 'AbandonPlan' }))
+}
+
+/**
+ * `timed`: this node times every granted lease itself, so none is in doubt. One may have been lost instead.
+ * (spec/cluster/controller/overdue-plans.mu)
+ */
+function noteGrants(x: ControllerWork, timed: boolean): void {
+  const { state } = x
+  // no doubt has ended
+  if (!x.asked(
+    258,
+    state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
+  )) return
+  state.abandonedFor = x.wrote(259, 'LostTicket')
+}
+
+/** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
+function resumePlans(x: ControllerWork): void {
+  const { state } = x
+  // no reason has gone
+  if (!x.asked(
+    260,
+    state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
+  )) return
+  x.cancel(planPause)
+  planAgain(x)
+}
+
+/**
+ * The message changes no member's report. It makes all of them plan again at the same point of the order.
+ * (spec/cluster/controller/overdue-plans.mu)
+ */
+function planAgain(x: ControllerWork): void {
+  const { self, state } = x
+  if (x.asked(261, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(262, null)
+  }
+  if (x.asked(263, state.planFailed)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
+    }))
+  }
 }
 
 /**
@@ -3835,9 +4228,29 @@ function abandonPlan(x: ControllerWork, why: string): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(223, true)
-  state.onlyNotified = x.wrote(224, false)
-  state.restarting = x.wrote(225, emptySet<number>())
+  state.stale = x.wrote(264, true)
+  state.onlyNotified = x.wrote(265, false)
+  state.restarting = x.wrote(266, emptySet<number>())
+}
+
+/** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
+function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
+  const { state } = x
+  abortTransition(x, reason)
+  state.restarting = x.wrote(267, completing)
+}
+
+/** spec/cluster/controller/transition.mu */
+function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
+  const { state } = x
+  state.lasting = x.wrote(268, union(state.lasting, ids))
+}
+
+/** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
+function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
+  const { state } = x
+  state.steps = x.wrote(269, now)
+  state.index = x.wrote(270, indexOf(state.steps))
 }
 
 /**
@@ -3846,26 +4259,20 @@ function abortTransition(x: ControllerWork, reason: string): void {
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
-  state.replica = x.wrote(
-    226,
-    alter(state.replica, {
-      place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:50:28'),
-      }),
-    }),
-  )
+  countEvent(x)
   advance(x)
   if (x.asked(
-    227,
+    271,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(228, state.nextExpiry !== null && idle(x))) {
+  resumePlans(x)
+  if (x.asked(272, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(229, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(273, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3875,7 +4282,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(230, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(274, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
@@ -3887,44 +4294,44 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(231, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(275, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(232, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(233, state.stale)) {
+  if (!x.asked(276, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(277, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(234, !state.held)) return // satellites have yet to report
-  if (!x.asked(235, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(236, state.stale && !underWay(x))) {
+  if (!x.asked(278, !state.held)) return // satellites have yet to report
+  if (!x.asked(279, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(280, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(237, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(281, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(238, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:89:5')
+  for (let turn = 0; x.asked(282, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:116:5')
     computeTransition(x)
   }
-  if (x.asked(239, state.stale)) {
-    state.due = x.wrote(240, emptySet<number>())
-    state.backlog = x.wrote(241, emptyMap<number, List<number>>())
+  if (x.asked(283, state.stale)) {
+    state.due = x.wrote(284, emptySet<number>())
+    state.backlog = x.wrote(285, emptyMap<number, List<number>>())
   }
-  if (!x.asked(242, !state.stale)) return // actions are in flight
+  if (!x.asked(286, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(243, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:97:5')
+  for (let turn2 = 0; x.asked(287, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:124:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(244, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(288, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(245, size(absent) >= size(state.members))) {
+    if (x.asked(289, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3934,7 +4341,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:106:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:133:39')),
         ] as const
       ),
     ),
@@ -3952,13 +4359,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(246, emptySet<number>())
+  state.due = x.wrote(290, emptySet<number>())
   if (x.asked(
-    247,
+    291,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:122:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:149:71').begun
       ),
   )) {
     return next
@@ -3969,11 +4376,11 @@ function takeReady(x: ControllerWork): List<number> {
 /** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(248, isFull(x, h))) {
-        state.backlog = x.wrote(249, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(292, isFull(x, h))) {
+        state.backlog = x.wrote(293, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3987,25 +4394,25 @@ function admit(x: ControllerWork, id: number): void {
 /** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:141:54'))
-  for (let turn = 0; x.asked(250, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:141:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:167:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:54'))
+  for (let turn = 0; x.asked(294, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:168:5')
     if (x.asked(
-      251,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:10')) &&
+      295,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:41'),
-          'spec/cluster/controller/transition.mu:143:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:41'),
+          'spec/cluster/controller/transition.mu:170:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    252,
+    296,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4017,21 +4424,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      253,
+      297,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(254, false)
+      state.onlyNotified = x.wrote(298, false)
     }
-    state.due = x.wrote(255, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(299, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      256,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:156:39')),
+      300,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:183:39')),
     )
-    state.steps = x.wrote(257, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(301, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4040,8 +4447,8 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(258, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:170:5')
+  for (let turn = 0; x.asked(302, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:197:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -4061,7 +4468,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:182:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:209:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -4070,33 +4477,18 @@ function examineResources(x: ControllerWork): void {
   }
 }
 
-/**
- * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu)
- */
-function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
-  const { state } = x
-  if (!x.asked(259, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(260, requests)
-  if (x.asked(261, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(262, false)
-  }
-  x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
-}
-
 /** spec/cluster/controller/transition.mu */
 function computeTransition(x: ControllerWork): void {
-  const { state } = x
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(263, planned === null)) {
+  if (x.asked(303, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(264, planned !== null)) return // a member cannot plan
+  if (!x.asked(304, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(265, planned.begins)) {
-      state.memory = x.wrote(266, input2.memory)
+    if (x.asked(305, planned.begins)) {
+      keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
       for (const s of planned.steps.values) {
@@ -4114,14 +4506,15 @@ function computeTransition(x: ControllerWork): void {
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
-  state.followsFallback = x.wrote(267, isFallback)
-  state.stale = x.wrote(268, false)
-  state.restarting = x.wrote(269, emptySet<number>())
+  noteFallback(x, isFallback)
+  state.lasting = x.wrote(306, emptySet<number>())
+  state.stale = x.wrote(307, false)
+  state.restarting = x.wrote(308, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(270, planned)
-  state.index = x.wrote(271, indexOf(state.steps))
-  state.due = x.wrote(272, keysOf(state.steps))
-  state.backlog = x.wrote(273, emptyMap<number, List<number>>())
+  state.steps = x.wrote(309, planned)
+  state.index = x.wrote(310, indexOf(state.steps))
+  state.due = x.wrote(311, keysOf(state.steps))
+  state.backlog = x.wrote(312, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4129,44 +4522,15 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const { state } = x
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
-  state.doubted = x.wrote(274, plan.doubted)
-  state.exposed = x.wrote(275, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(276, routesOf(state.steps, work))
-  state.lasting = x.wrote(277, unabortable(state.steps, work))
-  state.delays = x.wrote(
-    278,
-    mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
-  )
-  for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(
-      279,
-      put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
-    )
-    if (x.asked(280, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:262:10'))) {
-      const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(281, put(state.vacant, ticket, result))
-    }
-    if (x.asked(282, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:263:10') && !done2)) {
-      x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
-    }
-  }
+  beginMigrations(x, plan)
+  state.lasting = x.wrote(313, unabortable(state.steps, work))
+  prepareFencing(x, work)
+  reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(283, plan.notifiesOnce)
-  state.locks = x.wrote(284, plan.locks)
-  if (x.asked(285, !urgent && state.locks.values.some(lock => lock.since === null))) {
-    requestReading(x)
-  }
-  state.nextExpiry = x.wrote(286, nextExpiryIn(work))
-  state.barred = x.wrote(
-    287,
-    given(
-      place(x),
-      it =>
-        it === null ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)) : barredOn(work, it),
-    ),
-  )
+  state.onlyNotified = x.wrote(314, plan.notifiesOnce)
+  followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(288, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(315, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4185,40 +4549,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(289, admitted)) return // the gate has refused it
+  if (!x.asked(316, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:312:45').action
-  if (x.asked(290, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(291, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:290:45').action
+  if (x.asked(317, job.task === taskStart)) {
+    releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(292, has(state.remotes, h))) {
+  if (x.asked(318, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(293, route !== null)) {
-    state.doubted = x.wrote(294, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(319, route !== null)) {
+    doubt(x, job.name)
   }
-  for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(295, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
-      state.reports = x.wrote(
-        296,
-        put(
-          state.reports,
-          n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:322:9'), {
-            unprobed: only(report.unprobed, j => !sameResource(j, job)),
-          }),
-        ),
-      )
-    }
+  noteProbed(x, h, job)
+  if (x.asked(320, h === place(x))) {
+    execute(x, job, route, action)
   }
-  if (!x.asked(297, h === place(x))) return // another node runs it
-  state.own = x.wrote(298, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(299, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
-  x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
@@ -4227,141 +4577,59 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
  * (spec/cluster/controller/transition.mu)
  */
 function fire(x: ControllerWork, id: number): void {
-  const { self, state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:334:16')
+  const { state } = x
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:305:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:336:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:307:59'))
         : false,
   )
-  if (x.asked(300, hostOf(step) === null || unreachable)) {
+  if (x.asked(321, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(301, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(322, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      302,
+      323,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:343:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:314:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(303, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(324, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
-  matched: {
-    if (it2.kind === 'Runs') {
-      const { host: h, job } = it2
-      beginOperation(x, h, job, id)
-      break matched
+  if (it2.kind === 'Runs') {
+    const { host: h, job } = it2
+    beginOperation(x, h, job, id)
+  } else if (it2.kind === 'Fences' && it2.action === 'on') {
+    const { host: h2 } = it2
+    guardUnfencing(x, h2, id)
+  } else if (it2.kind === 'Ends') {
+    const { host: h3, job: job2 } = it2
+    cancelMonitor(x, h3, job2)
+  } else if (it2.kind === 'Forgives') {
+    const { host: h4, name: name2 } = it2
+    arrange(x, replansAtStep(step.deed, hostHistory(x, h4)))
+    clearFailCount(x, h4, name2)
+  } else if (it2.kind === 'Forgets') {
+    const { host: h5, name: name3 } = it2
+    const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
+    // the history shows the agent with which the resource has to be stopped
+    if (!x.asked(325, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
+    if (x.asked(326, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      rememberErased(x, name3, h5)
     }
-    if (it2.kind === 'Fences' && it2.action === 'on') {
-      const { host: h2 } = it2
-      guardUnfencing(x, h2, id)
-      break matched
-    }
-    if (it2.kind === 'Ends') {
-      const { host: h3, job: job2 } = it2
-      setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
-      commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(304, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(305, withoutMonitor(state.own, job2))
-      x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
-      break matched
-    }
-    if (it2.kind === 'Forgives') {
-      const { host: h4, name: name2 } = it2
-      arrange(x, replansAtStep(step.deed, hostHistory(x, h4)))
-      clearFailCount(x, h4, name2)
-      break matched
-    }
-    if (it2.kind === 'Forgets') {
-      const { host: h5, name: name3 } = it2
-      const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
-      // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(306, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(307, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
-        state.memory = x.wrote(
-          308,
-          alter(state.memory, {
-            erased: put(
-              state.memory.erased,
-              name3,
-              union(get(state.memory.erased, name3) ?? emptySet<NodeId>(), setOf<NodeId>([nodeAt(x, h5)])),
-            ),
-          }),
-        )
-      }
-      deleteHistory(x, h5, name3)
-      break matched
-    }
-    if (it2.kind === 'Releases') {
-      const { host: h6 } = it2
-      if (x.asked(309, state.exposed)) {
-        if (x.asked(310, h6 === place(x))) {
-          x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
-          x.emit(Drain$({ kind: 'Drain' }))
-        }
-        break matched
-      }
-    }
-    if (it2.kind === 'Releases') {
-      const { host: h7 } = it2
-      state.replica = x.wrote(
-        311,
-        alter(state.replica, {
-          cluster: alter(state.replica.cluster, {
-            cib: alter(state.replica.cluster.cib, {
-              nodes: replaceAt(
-                state.replica.cluster.cib.nodes,
-                h7,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:377:52')),
-                'spec/cluster/controller/transition.mu:377:9',
-              ),
-            }),
-          }),
-        }),
-      )
-      commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(312, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(313, true)
-      x.emit(Departing$({
-        kind: 'Departing',
-        vacant: size(activeIn(state.own)) === 0 &&
-          size(state.inherited) === 0 &&
-          size(holdersAmong(x, setOf<NodeId>([self]))) === 0,
-      }))
-      x.emit(SubmitRequest$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
-      break matched
-    }
-    {
-      // pseudo-actions and fencing need no work here
-      break matched
-    }
-  }
-}
-
-/** spec/cluster/controller/transition.mu */
-function clearFailCount(x: ControllerWork, host: number, name2: string): void {
-  const { state } = x
-  setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
-  commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(314, host === place(x))) {
-    state.own = x.wrote(315, withFailuresCleared(state.own, name2))
-  }
-}
-
-/** spec/cluster/controller/transition.mu */
-function deleteHistory(x: ControllerWork, host: number, name2: string): void {
-  const { state } = x
-  setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
-  commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(316, host === place(x))) {
-    state.own = x.wrote(317, withoutHistory(state.own, name2))
+    deleteHistory(x, h5, name3)
+  } else if (it2.kind === 'Releases') {
+    const { host: h6 } = it2
+    completeShutdown(x, h6)
+  } else {
+    // pseudo-actions and fencing need no work here
   }
 }
 
@@ -4374,12 +4642,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(318, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(327, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(319, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(328, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4392,49 +4660,151 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. */
+/** spec/cluster/older-protocols/status-reports.mu */
+function sendSeparateMessages(x: ControllerWork, mine: MemberStatus, known: Knowledge): void {
+  const { state } = x
+  if (x.asked(329, size(known.doubted) !== 0)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: known.doubted }),
+    }))
+  }
+  if (x.asked(330, !same(known.carryover, noKnowledge.carryover))) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: CarriedOver$({ kind: 'CarriedOver', ring: state.ring, carryover: known.carryover }),
+    }))
+  }
+  if (x.asked(331, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
+    x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
+  }
+  if (x.asked(332, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: RolesKnown$({ kind: 'RolesKnown', ring: state.ring, report: known.roles }),
+    }))
+  }
+  if (x.asked(333, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: known.deletions }),
+    }))
+  }
+  if (x.asked(334, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
+    x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
+  }
+  x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
+}
+
+/** spec/cluster/older-protocols/status-reports.mu */
+function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2: NodeId): void {
+  const { state } = x
+  matched: {
+    if (msg.kind === 'Brings') {
+      const { ring: theirs, report } = msg
+      if (x.asked(335, same(theirs, state.ring) && has(state.members, from2))) {
+        receiveReport(x, from2, report, separateKnowledge(x, from2))
+        break matched
+      }
+    }
+    if (msg.kind === 'InDoubt') {
+      const { ring: theirs2, resources } = msg
+      if (x.asked(336, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(337, union(state.doubts, resources))
+        break matched
+      }
+    }
+    if (msg.kind === 'CarriedOver') {
+      const { ring: theirs3, carryover } = msg
+      if (x.asked(338, same(theirs3, state.ring))) {
+        state.carried = x.wrote(339, put(state.carried, from2, carryover))
+        break matched
+      }
+    }
+    if (msg.kind === 'NeverQuorate') {
+      const { ring: theirs4 } = msg
+      if (x.asked(340, same(theirs4, state.ring))) {
+        setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
+        break matched
+      }
+    }
+    if (msg.kind === 'RolesKnown') {
+      const { ring: theirs5, report: report2 } = msg
+      if (x.asked(341, same(theirs5, state.ring))) {
+        state.roleReports = x.wrote(342, put(state.roleReports, from2, report2))
+        break matched
+      }
+    }
+    if (msg.kind === 'DeletionsKnown') {
+      const { ring: theirs6, deletions: known } = msg
+      if (x.asked(343, same(theirs6, state.ring))) {
+        addDeletions(x, known)
+        break matched
+      }
+    }
+    {
+      // the message is for another machine, or its sender's report will cover it
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/older-protocols/status-reports.mu */
+function forgetSeparateMessages(x: ControllerWork): void {
+  const { state } = x
+  state.doubts = x.wrote(344, emptySet<string>())
+  state.carried = x.wrote(345, emptyMap<NodeId, Carryover>())
+  state.roleReports = x.wrote(346, emptyMap<NodeId, RoleReport>())
+}
+
+/**
+ * The members of an older ring must plan alike, so they cannot refuse what its oldest member admits.
+ * (spec/cluster/older-protocols/status-reports.mu)
+ */
+function reportDroppedRoles(x: ControllerWork, protocol: number): void {
+  const { state } = x
+  // no record ceases to count
+  if (!x.asked(347, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
+  for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
+    x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
+  }
+}
+
+/** This node's host index, if the CIB lists it. (spec/cluster/controller/replica.mu) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. */
-function quorum({ state }: ControllerReading): boolean {
-  return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
-}
-
-/** The last transition is complete and no other is due, like Pacemaker's S_IDLE. */
-function idle(x: ControllerReading): boolean {
-  const { state } = x
-  return state.phase === 'Acting' &&
-    !state.stale &&
-    !state.partial &&
-    !lacksPlan(x) &&
-    !state.waits &&
-    !state.held &&
-    size(state.unheard) === 0 &&
-    size(state.steps) === 0
-}
-
-/** The cluster properties. */
+/** The cluster properties. (spec/cluster/controller/replica.mu) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. */
-function afterResult(x: ControllerReading, before2: NodeHistory, job: Job, ending: AgentResult): NodeHistory {
-  return withAgentResult(before2, job, ending, isStartFailureFatal(x))
-}
-
-function isStartFailureFatal(x: ControllerReading): boolean {
-  return boolValue(settings(x), 'start-failure-is-fatal', true)
+/** A host's history in the replica. (spec/cluster/controller/replica.mu) */
+function hostHistory({ state }: ControllerReading, host: number): NodeHistory {
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/replica.mu:24:58'))
 }
 
 /**
- * That a node was lost is news only as far as it may have started something. It must not outdate a fencing by another partition.
+ * The ring counts as quorate only if every member has reported quorum.
  * (spec/cluster/controller/status-exchange.mu)
  */
-function dateOfAbsence({ state }: ControllerReading, node: NodeId, clean: boolean): number {
-  return clean ? get(state.asOf, node) ?? 0 : Math.min(get(state.asOf, node) ?? 0, get(state.seen, node) ?? 0)
+function quorum({ state }: ControllerReading): boolean {
+  return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
+}
+
+/** spec/cluster/controller/status-exchange.mu */
+function ownKnowledge(x: ControllerReading): Knowledge {
+  const { state } = x
+  return Knowledge$({
+    doubted: state.doubted,
+    carryover: Carryover$({ time: state.time, locks: state.locks }),
+    roles: roleReport(x),
+    deletions: state.deletions,
+    neverQuorate: isNeverQuorate(x),
+    canPlan: !state.planFailed,
+    stateAge: stateAge(x),
+  })
 }
 
 /** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu) */
@@ -4461,14 +4831,59 @@ function mustAwaitSave({ state }: ControllerReading): boolean {
   return state.unsavedSighting !== null && !subset(ringNodesOf(state.replica.cluster), state.members)
 }
 
-/** A host's history in the replica. */
-function hostHistory({ state }: ControllerReading, host: number): NodeHistory {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '318:58'))
+/**
+ * That a node was lost is news only as far as it may have started something. It must not outdate a fencing by another partition.
+ * (spec/cluster/controller/sightings.mu)
+ */
+function dateOfAbsence({ state }: ControllerReading, node: NodeId, clean: boolean): number {
+  return clean ? get(state.asOf, node) ?? 0 : Math.min(get(state.asOf, node) ?? 0, get(state.seen, node) ?? 0)
+}
+
+/** spec/cluster/controller/sightings.mu */
+function absencesOf({ state }: ControllerReading, node: NodeId): List<Absence> {
+  return new List<Absence>(
+    state.reports.values.filter(r => has(keysOf(r.absences), node)).map(
+      r => valueAt(r.absences, node, 'spec/cluster/controller/sightings.mu:100:47')
+    ),
+  )
+}
+
+/** spec/cluster/controller/sightings.mu */
+function stateAge({ config, state }: ControllerReading): StateAge {
+  return !config.awaitsSaves || quorumPolicyOf(state.replica.cluster.cib) === 'ignore'
+    ? 'AsSaved'
+    : state.hadQuorum ? 'SinceQuorum' : state.mayBeOutdated ? 'MayBeOutdated' : 'AsSaved'
+}
+
+/**
+ * A member may have forgotten that it has seen this node again, and so cannot refute a belief that the node is clean. The belief then
+ * counts only if that member shares it, or if some daemon has had quorum: the others would have fenced it before acting without it.
+ * (spec/cluster/controller/sightings.mu)
+ */
+function believedAbsences(x: ControllerReading, node: NodeId): List<Absence> {
+  const { state } = x
+  const unrefuted = !state.knowledge.values.some(known => known.stateAge === 'SinceQuorum') &&
+    pairs(state.reports).some(
+      ([n, r]) => valueAt(state.knowledge, n, 'spec/cluster/controller/sightings.mu:115:11').stateAge ===
+        'MayBeOutdated' &&
+        !(has(r.absences, node) && valueAt(r.absences, node, 'spec/cluster/controller/sightings.mu:115:82').clean)
+    )
+  return new List<Absence>(absencesOf(x, node).items.map(a => alter(a, { clean: a.clean && !unrefuted })))
+}
+
+/** A node's history after the result of an operation. (spec/cluster/controller/histories.mu) */
+function afterResult(x: ControllerReading, before2: NodeHistory, job: Job, ending: AgentResult): NodeHistory {
+  return withAgentResult(before2, job, ending, isStartFailureFatal(x))
+}
+
+/** spec/cluster/controller/histories.mu */
+function isStartFailureFatal(x: ControllerReading): boolean {
+  return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu)
+ * (spec/cluster/controller/histories.mu)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -4484,6 +4899,59 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
 }
 
 /**
+ * A history with an operation recorded as pending. Half of a migration has a `route`.
+ * (spec/cluster/controller/histories.mu)
+ */
+function withPending({ state }: ControllerReading, before2: NodeHistory, job: Job, route: Route | null): NodeHistory {
+  if (route !== null) return withMigrationRoute(
+    withPendingOperation(before2, job),
+    job,
+    route,
+    state.replica.cluster.cib,
+  )
+  return withPendingOperation(before2, job)
+}
+
+/**
+ * Whether a failure to fence this node is news for `cluster/planner/dead-man`.
+ * (spec/cluster/controller/fencing.mu)
+ */
+function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
+  return state.ringProtocol >= deadManProtocol &&
+    !state.deadManFailed &&
+    has(state.fencing, node) &&
+    state.replica.cluster.cib.nodes.items.some(
+      member => isOnline(member) && mayHave(member, underDeadman(state.replica.cluster.cib))
+    )
+}
+
+/**
+ * A timeout that is not positive counts as that of an operation without one.
+ * (spec/cluster/controller/fencing.mu)
+ */
+function fencingTimeout(x: ControllerReading): number {
+  const given2 = durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000))
+  return given2 > 0 ? given2 : defaultOperationTimeout
+}
+
+/** spec/cluster/controller/fencing.mu */
+function requestFor(x: ControllerReading, host: number, action: string): Request {
+  const { state } = x
+  return Request$({
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:68:13').name,
+    action,
+    timeout: fencingTimeout(x),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:71:44'),
+    barred: state.barred,
+    succeeded: emptySet<Call>(),
+    undelayed: false,
+    restoring: false,
+    othersTried: null,
+    needsConsent: false,
+  })
+}
+
+/**
  * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
  * (spec/cluster/controller/requests.mu)
  */
@@ -4492,8 +4960,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:150:24'),
-    'spec/cluster/controller/requests.mu:150:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:108:24'),
+    'spec/cluster/controller/requests.mu:108:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -4507,7 +4975,7 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
     state.members,
     setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:22:77'))
+        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:31:77'))
       ).map(([h, n]) => n),
     ),
   )
@@ -4519,7 +4987,7 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
  */
 function patience(x: ControllerReading): number {
   const given2 = durationValue(settings(x), 'shutdown-escalation', 0)
-  return given2 > 0 ? int(given2 * 1, 'spec/cluster/controller/shutdown.mu:16:30') : 1200000
+  return given2 > 0 ? int(given2 * 1, 'spec/cluster/controller/shutdown.mu:23:30') : 1200000
 }
 
 /** spec/cluster/controller/time.mu */
@@ -4528,7 +4996,7 @@ function senior({ self, state }: ControllerReading): NodeId {
     new List<NodeId>(
       sortBy(
         keysOf(state.reports).items,
-        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:41:58').since, n],
+        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:43:58').since, n],
       ),
     ),
   ) ??
@@ -4583,7 +5051,7 @@ function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId)
 function nodeAt({ state }: ControllerReading, host: number): NodeId {
   return min(
     setOf<NodeId>(pairs(state.replica.cluster.hosts).filter(([n, h]) => h === host).map(([n, h]) => n)),
-    'spec/cluster/controller/activation.mu:33:32',
+    'spec/cluster/controller/activation.mu:34:32',
   )
 }
 
@@ -4596,6 +5064,21 @@ function gateView({ state }: ControllerReading): GateView {
     memory: state.memory,
     roles: state.ringProtocol >= rolesProtocol ? state.roles : null,
   })
+}
+
+/**
+ * The gate needs to know that only if a partition without quorum may recover resources.
+ * (spec/cluster/controller/activation.mu)
+ */
+function isNeverQuorate({ state }: ControllerReading): boolean {
+  return !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped
+}
+
+/** spec/cluster/controller/roles.mu */
+function roleReport({ config, state }: ControllerReading): RoleReport {
+  return config.carriesRoles
+    ? RoleReport$({ roles: state.roles, mayHaveForgotten: state.mayHaveForgotten })
+    : noKnowledge.roles
 }
 
 /**
@@ -4612,7 +5095,7 @@ function bindingRoles({ state }: ControllerReading): SortedMap<NodeId, SortedMap
             setOf<NodeId>(
               pairs(state.replica.cluster.hosts).filter(
                 ([n, h]) => isOnline(
-                  itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:116:71'),
+                  itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:109:71'),
                 )
               ).map(([n, h]) => n),
             ),
@@ -4634,6 +5117,22 @@ function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet
 /** spec/cluster/controller/failed-plans.mu */
 function lacksPlan({ state }: ControllerReading): boolean {
   return state.planFailed || size(state.unableToPlan) !== 0
+}
+
+/**
+ * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
+ * (spec/cluster/controller/transition.mu)
+ */
+function idle(x: ControllerReading): boolean {
+  const { state } = x
+  return state.phase === 'Acting' &&
+    !state.stale &&
+    !state.partial &&
+    !lacksPlan(x) &&
+    !state.waits &&
+    !state.held &&
+    size(state.unheard) === 0 &&
+    size(state.steps) === 0
 }
 
 /**
@@ -4676,24 +5175,11 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:192:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:192:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
-}
-
-/**
- * Whether a failure to fence this node is news for `cluster/planner/dead-man`.
- * (spec/cluster/controller/transition.mu)
- */
-function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
-  return state.ringProtocol >= deadManProtocol &&
-    !state.deadManFailed &&
-    has(state.fencing, node) &&
-    state.replica.cluster.cib.nodes.items.some(
-      member => isOnline(member) && mayHave(member, underDeadman(state.replica.cluster.cib))
-    )
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4718,46 +5204,13 @@ function planInput(x: ControllerReading): PlanInput {
   })
 }
 
-/**
- * A timeout that is not positive counts as that of an operation without one.
- * (spec/cluster/controller/transition.mu)
- */
-function fencingTimeout(x: ControllerReading): number {
-  const given2 = durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000))
-  return given2 > 0 ? given2 : defaultOperationTimeout
-}
-
-/** spec/cluster/controller/transition.mu */
-function requestFor(x: ControllerReading, host: number, action: string): Request {
-  const { state } = x
-  return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:292:13').name,
-    action,
-    timeout: fencingTimeout(x),
-    delay: action === 'on'
-      ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:295:44'),
-    barred: state.barred,
-    succeeded: emptySet<Call>(),
-    undelayed: false,
-    restoring: false,
-    othersTried: null,
-    needsConsent: false,
+/** spec/cluster/older-protocols/status-reports.mu */
+function separateKnowledge({ state }: ControllerReading, from2: NodeId): Knowledge {
+  return alter(noKnowledge, {
+    doubted: state.doubts,
+    carryover: get(state.carried, from2) ?? noKnowledge.carryover,
+    roles: get(state.roleReports, from2) ?? noKnowledge.roles,
   })
-}
-
-/**
- * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu)
- */
-function withPending({ state }: ControllerReading, before2: NodeHistory, job: Job, route: Route | null): NodeHistory {
-  if (route !== null) return withMigrationRoute(
-    withPendingOperation(before2, job),
-    job,
-    route,
-    state.replica.cluster.cib,
-  )
-  return withPendingOperation(before2, job)
 }
 
 const settingsOfController: Settings<ControllerConfig> = {
@@ -4792,454 +5245,448 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 40, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
-  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 42, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 44, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 47, column: 5, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 8, text: 'not config.carriesRoles' },
-  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 34, text: 'roles := {}', field: 'roles' },
-  /* 11 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 12 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 77, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 77, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 5, text: 'survived := false', field: 'survived' },
-  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 80, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 18 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 110, column: 8, text: 'doubted != {}' },
-  /* 24 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 10, text: 'n == self' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 12, text: 'n == self' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 163, column: 5, text: 'become Acting', field: 'phase' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 8, text: 'tracksSurvivors()' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 170, column: 10, text: 'n in members' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 9, text: 'asOf[n] := max(append([a.seq for a in absences], seen[n]))', field: 'asOf' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 8, text: 'down != {}' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'awaitingNodes' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 215, column: 8, text: 'quorum()' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 217, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 56 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 28, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 29, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 30, column: 10, text: 'config.awaitsSaves and not members subset companions', reason: 'no newcomer has to be saved' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 31, column: 5, text: 'companions := members', field: 'companions' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 32, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 8, text: 'not reportAwaitsSave' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 48, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 49, column: 8, text: 'not quorumAwaitsSave' },
-  /* 65 */ { kind: 'assign', file, line: 321, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 26, column: 18, text: 'from in keys(reports)' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 48, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 50, column: 14, text: 'from == self' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 50, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 52, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 73 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 55, column: 12, text: 'mine != {}' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 73, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 75, column: 8, text: 'not aborted' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 75, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 80, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 81, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 85, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 86, column: 8, text: 'not alive' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'roles := roles - { node }', field: 'roles' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
-  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 112, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 117, column: 8, text: 'node == self' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 117, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 8, text: 'self in nodes' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 97 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 84, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 119, column: 8, text: 'not quorate' },
-  /* 100 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 120, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 121, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 128, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 139, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 140, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 158, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 159, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 168, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 174, column: 17, text: 'n in keys(reports)' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 179, column: 8, text: 'given.hosts != before.hosts' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 180, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 184, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 185, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 31, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 32, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 45, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
-  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 8, text: 'self == min(members)' },
-  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 8, text: 'host in remotes' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
-  /* 124 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
-  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 60, column: 8, text: 'isGated' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 60, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 68, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 76, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 77, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 84, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 85, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 89, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 96, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 172 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 8, text: 'ringProtocol >= successorsProtocol' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'deletions != {} and ringProtocol >= deletionProtocol', reason: 'there is nothing to report' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 31, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 32, column: 5, text: 'replica.cluster.cib := withDeletions( replica.cluster.cib, if ringProtocol >= deletionProtocol then deletions else {} )', field: 'replica' },
-  /* 188 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 8, text: 'phase == Acting' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 69, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 70, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 71, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 72, column: 5, text: 'delays := {}', field: 'delays' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 73, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 75, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 76, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 217 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 66, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 68, column: 8, text: 'not armed(urgency)' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 70, column: 8, text: 'not armed(ticketWait)' },
-  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 67, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and not underWay()' },
-  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 238 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'aborted and not underWay()' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'aborted' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'due := {}', field: 'due' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 92, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 94, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 243 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'next != []' },
-  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 104, column: 10, text: 'size(absent) >= size(members)' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 5, text: 'due := {}', field: 'due' },
-  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 122, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 248 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 133, column: 21, text: 'isFull(h)' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 133, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 250 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 143, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 152, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 258 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 170, column: 11, text: 'unblockedLasting() != {}' },
-  /* 259 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'requests == {}' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'planned == None' },
-  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'plan.begins' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 10, text: 'vacant[ticket]' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'vacant[ticket] and not done' },
-  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'h in remotes' },
-  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'route != None' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 339, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 301 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 341, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 344, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 363, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 366, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 309 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 372, column: 29, text: 'exposed' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 372, column: 43, text: 'Some(h) == place()' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 312 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 379, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 380, column: 9, text: 'released := true', field: 'released' },
-  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 391, column: 8, text: 'Some(host) == place()' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 396, column: 8, text: 'Some(host) == place()' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 396, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 403, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 319 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 405, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 320 */ { kind: 'assign', file, line: 219, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 321 */ { kind: 'assign', file, line: 220, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 322 */ { kind: 'assign', file, line: 222, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'companions := companions & along', field: 'companions' },
-  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := {}', field: 'members' },
-  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 35, column: 5, text: 'members := all', field: 'members' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 8, text: 'not established' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 334 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 8, text: 'self in keys(reports)' },
-  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 226, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 337 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 53, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 54, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 339 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 55, column: 8, text: 'reportAwaitsSave' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 55, column: 55, text: 'quorumAwaitsSave' },
-  /* 341 */ { kind: 'where', file, line: 231, column: 41, text: 'theirs == ring and from in members' },
-  /* 342 */ { kind: 'assign', file, line: 232, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 343 */ { kind: 'if', file, line: 233, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 344 */ { kind: 'if', file, line: 234, column: 12, text: 'members subset keys(reports)' },
-  /* 345 */ { kind: 'where', file, line: 236, column: 44, text: 'theirs == ring' },
-  /* 346 */ { kind: 'assign', file, line: 236, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 347 */ { kind: 'where', file, line: 237, column: 34, text: 'theirs == ring' },
-  /* 348 */ { kind: 'assign', file, line: 237, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 349 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
-  /* 350 */ { kind: 'assign', file, line: 238, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 351 */ { kind: 'where', file, line: 239, column: 43, text: 'theirs == ring' },
-  /* 352 */ { kind: 'assign', file, line: 239, column: 61, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 353 */ { kind: 'where', file, line: 240, column: 35, text: 'theirs == ring' },
-  /* 354 */ { kind: 'where', file, line: 241, column: 40, text: 'theirs == ring' },
-  /* 355 */ { kind: 'assign', file, line: 241, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 356 */ { kind: 'where', file, line: 242, column: 28, text: 'from in keys(reports)' },
-  /* 357 */ { kind: 'assign', file, line: 242, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 358 */ { kind: 'where', file, line: 243, column: 42, text: 'from in keys(reports)' },
-  /* 359 */ { kind: 'assign', file, line: 243, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 360 */ { kind: 'where', file, line: 248, column: 35, text: 'done and from in keys(reports)' },
-  /* 361 */ { kind: 'assign', file, line: 249, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 362 */ { kind: 'if', file, line: 250, column: 12, text: 'from in roleReports and node != from' },
-  /* 363 */ { kind: 'assign', file, line: 251, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 364 */ { kind: 'if', file, line: 253, column: 12, text: 'from == self' },
-  /* 365 */ { kind: 'assign', file, line: 253, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 366 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
-  /* 367 */ { kind: 'where', file, line: 256, column: 42, text: 'theirs == ring' },
-  /* 368 */ { kind: 'if', file, line: 256, column: 63, text: 'fencer == self' },
-  /* 369 */ { kind: 'where', file, line: 259, column: 30, text: 'from in keys(reports)' },
-  /* 370 */ { kind: 'where', file, line: 269, column: 35, text: 'done' },
-  /* 371 */ { kind: 'where', file, line: 270, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 372 */ { kind: 'assign', file, line: 271, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 373 */ { kind: 'where', file, line: 274, column: 34, text: 'done' },
-  /* 374 */ { kind: 'where', file, line: 275, column: 28, text: 'not unfencingFailed' },
-  /* 375 */ { kind: 'assign', file, line: 276, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 376 */ { kind: 'where', file, line: 280, column: 28, text: 'from in keys(reports)' },
-  /* 377 */ { kind: 'assign', file, line: 281, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 378 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
-  /* 379 */ { kind: 'where', file, line: 285, column: 42, text: 'theirs == ring' },
-  /* 380 */ { kind: 'if', file, line: 285, column: 63, text: 'fencer == self' },
-  /* 381 */ { kind: 'where', file, line: 288, column: 30, text: 'from in keys(reports)' },
-  /* 382 */ { kind: 'if', file, line: 290, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 383 */ { kind: 'assign', file, line: 292, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 384 */ { kind: 'assign', file, line: 295, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 385 */ { kind: 'where', file, line: 297, column: 42, text: 'theirs == ring' },
-  /* 386 */ { kind: 'where', file, line: 298, column: 35, text: 'theirs == ring' },
-  /* 387 */ { kind: 'where', file, line: 300, column: 40, text: 'theirs == ring' },
-  /* 388 */ { kind: 'assign', file, line: 309, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 389 */ { kind: 'assign', file, line: 310, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 390 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 392 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
-  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 398 */ { kind: 'when', file, line: 330, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 400 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
-  /* 401 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 402 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 89, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 90, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'phase == Acting' },
-  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 97, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 98, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 410 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 412 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 419 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
-  /* 423 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
-  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 432 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 434 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 435 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 437 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 44, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 438 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 45, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 47, column: 8, text: 'usesTickets or afterHalt' },
-  /* 440 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 48, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 15, text: 'usesTickets' },
-  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 56, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 90, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
-  /* 445 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 8, text: 'planFailed' },
-  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 447 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 27, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 34, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 36, column: 26, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 40, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(given.cib) }', field: 'replica' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 43, column: 53, text: 'replica.cluster.cib.nodes[host] := now', field: 'replica' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 46, column: 5, text: 'replica.cluster.cib.quorate := has', field: 'replica' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/controller/replica.mu', line: 47, column: 8, text: 'has' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 47, column: 14, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 49, column: 50, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 50, column: 34, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 52, column: 5, text: 'replica.cluster.cib := withDeletions(replica.cluster.cib, known)', field: 'replica' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 8, text: 'not config.carriesRoles' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 18 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 8, text: 'ringProtocol >= oneReportProtocol' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 5, text: 'reports[from] := report', field: 'reports' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'known.neverQuorate' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 8, text: 'not known.canPlan' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 147, column: 8, text: 'from == self and report.quorate != quorate' },
+  /* 24 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 8, text: 'members subset keys(reports)' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 8, text: 'node != from' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 8, text: 'from == self' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 177, column: 10, text: 'n == self' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 12, text: 'n == self' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 199, column: 5, text: 'become Acting', field: 'phase' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 200, column: 8, text: 'tracksSurvivors()' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 10, text: 'n in members' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 8, text: 'down != {}' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 222, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 8, text: 'awaitingNodes' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 225, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 226, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 246, column: 8, text: 'quorum()' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 260, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 261, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 53 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'config.awaitsSaves and not members subset companions', reason: 'no newcomer has to be saved' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'companions := members', field: 'companions' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 43, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 52, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 53, column: 8, text: 'not reportAwaitsSave' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 59, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 60, column: 8, text: 'not quorumAwaitsSave' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 83, column: 46, text: 'companions := companions & along', field: 'companions' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 86, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 93, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 94, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 96, column: 7, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 97, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 46, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 5, text: 'survived := false', field: 'survived' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 50, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'Some(host) == place()' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 50, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 62, column: 8, text: 'self in nodes' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 73, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 74, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 82, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 90, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 91, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 97, column: 8, text: 'Some(h) == place()' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 101, column: 8, text: 'Some(h) == place()' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 101, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 105, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 106, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
+  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 95 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 14, text: 'from == self' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine != {}' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 102 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 95, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 100, column: 8, text: 'not alive' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 106, column: 8, text: 'alive or over == {}' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 113, column: 8, text: 'node == self' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 121, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 148, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'not quorate' },
+  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 87, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 17, text: 'n in keys(reports)' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 137, column: 8, text: 'given.hosts != before.hosts' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
+  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 8, text: 'self == min(members)' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'host in remotes' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 65, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 66, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 71, column: 8, text: 'self == senior()' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 97, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 112, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 123, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 126, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 138, column: 8, text: 'keepsTime(node)' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 139, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 142, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 153, column: 12, text: 'corrected < date' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 155, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 165, column: 8, text: 'name in locks' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 165, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 168, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 169, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 175, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 34, text: 'partial := true', field: 'partial' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 24, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 33, column: 5, text: 'partial := false', field: 'partial' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 35, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 61, column: 8, text: 'isGated' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 61, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 69, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 76, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 86, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 87, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 90, column: 41, text: 'memory := now', field: 'memory' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 92, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 94, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 98, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 106, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 8, text: 'ringProtocol >= successorsProtocol' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 8, text: 'known != {}' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 38, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 251 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
+  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 258 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'remotes != {} and idle()' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 94, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 275 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 276 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 111, column: 8, text: 'aborted' },
+  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted and not underWay()' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 282 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 116, column: 11, text: 'aborted and not underWay()' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := {}', field: 'due' },
+  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 121, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 287 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 124, column: 11, text: 'next != []' },
+  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 129, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 131, column: 10, text: 'size(absent) >= size(members)' },
+  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 5, text: 'due := {}', field: 'due' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 149, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 292 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 160, column: 21, text: 'isFull(h)' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 294 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 168, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 170, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 302 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 197, column: 11, text: 'unblockedLasting() != {}' },
+  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 239, column: 8, text: 'planned == None' },
+  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 240, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'plan.begins' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 316 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 288, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 291, column: 8, text: 'job.task == taskStart' },
+  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 294, column: 8, text: 'h in remotes' },
+  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 8, text: 'route != None' },
+  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'Some(h) == place()' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 312, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 314, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 331, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 345, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 328 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 347, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
+  /* 330 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
+  /* 331 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
+  /* 332 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
+  /* 334 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
+  /* 335 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
+  /* 336 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
+  /* 337 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 338 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
+  /* 339 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 340 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
+  /* 341 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
+  /* 342 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 343 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
+  /* 344 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 347 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 354 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 356 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
+  /* 357 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 358 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 64, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 65, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 66, column: 8, text: 'reportAwaitsSave' },
+  /* 361 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 66, column: 55, text: 'quorumAwaitsSave' },
+  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 8, text: 'not established' },
+  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 79, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 365 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 80, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 367 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
+  /* 368 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
+  /* 369 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
+  /* 370 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
+  /* 371 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
+  /* 372 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
+  /* 373 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
+  /* 374 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
+  /* 375 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
+  /* 376 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
+  /* 377 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 378 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
+  /* 379 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
+  /* 380 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
+  /* 381 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
+  /* 382 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
+  /* 383 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
+  /* 384 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
+  /* 385 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
+  /* 386 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
+  /* 387 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
+  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 391 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 396 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 397 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 400 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 33, text: 'node not in online()' },
+  /* 401 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 402 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 34, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 40, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 59, column: 8, text: 'phase == Acting' },
+  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 63, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 65, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 66, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 411 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
+  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 429 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
+  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
+  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
+  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
+  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 438 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5247,20 +5694,55 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: true },
     { name: 'deletions', shape: { kind: 'set', of: DeletionShape }, durable: true },
     { name: 'replica', shape: ReplicaShape, durable: false },
-    { name: 'asOf', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
-    { name: 'ringProtocol', shape: { kind: 'int' }, durable: false },
     { name: 'ring', shape: RingShape, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'ringProtocol', shape: { kind: 'int' }, durable: false },
+    { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: MemberStatusShape }, durable: false },
+    { name: 'knowledge', shape: { kind: 'map', key: { kind: 'node' }, of: KnowledgeShape }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
     { name: 'fresh', shape: { kind: 'bool' }, durable: false },
     { name: 'since', shape: { kind: 'int' }, durable: false },
-    { name: 'own', shape: NodeHistoryShape, durable: false },
+    { name: 'waits', source: 'awaitingNodes', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'asOf', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'mayBeOutdated', shape: { kind: 'bool' }, durable: false },
+    { name: 'companions', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unsavedSighting', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
+    { name: 'quorumAwaitsSave', shape: { kind: 'bool' }, durable: false },
+    { name: 'reportAwaitsSave', shape: { kind: 'bool' }, durable: false, phases: ['Waiting'] },
     { name: 'inherited', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } }, durable: false },
     { name: 'survived', shape: { kind: 'bool' }, durable: false },
     { name: 'resetUnproven', shape: { kind: 'bool' }, durable: false },
-    { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: MemberStatusShape }, durable: false },
+    { name: 'own', shape: NodeHistoryShape, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'released', shape: { kind: 'bool' }, durable: false },
+    {
+      name: 'delays',
+      shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'unfencingFailed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'deadManFailed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'barred', shape: { kind: 'set', of: { kind: 'text' } }, durable: false, phases: ['Acting'] },
+    {
+      name: 'fencing',
+      shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    {
+      name: 'routes',
+      shape: { kind: 'map', key: { kind: 'int' }, of: RouteShape },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'exposed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    {
+      name: 'vacant',
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } },
+      durable: false,
+      phases: ['Acting'],
+    },
     { name: 'rebooting', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     {
       name: 'attributes',
@@ -5271,8 +5753,61 @@ const rules: Rules<ControllerConfig, ControllerState> = {
       },
       durable: false,
     },
-    { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
-    { name: 'doubts', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    {
+      name: 'remotes',
+      shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'node' } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'held', source: 'awaitingSatellites', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    {
+      name: 'unheard',
+      source: 'inGracePeriod',
+      shape: { kind: 'set', of: { kind: 'node' } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'released', shape: { kind: 'bool' }, durable: false },
+    { name: 'time', shape: { kind: 'option', of: LocalTimeShape }, durable: false },
+    { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape }, durable: false },
+    { name: 'awaitingTime', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'nextExpiry', shape: { kind: 'option', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
+    {
+      name: 'postdated',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'partial', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    {
+      name: 'pausedPromotions',
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'neverQuorate', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'hadQuorum', shape: { kind: 'bool' }, durable: false },
+    { name: 'memory', shape: GateMemoryShape, durable: false, phases: ['Acting'] },
+    { name: 'refusals', shape: { kind: 'list', of: RefusedActionShape }, durable: false, phases: ['Acting'] },
+    { name: 'retriesAfterRefusal', shape: { kind: 'int' }, durable: false, phases: ['Acting'] },
+    {
+      name: 'roles',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
+      durable: false,
+    },
+    { name: 'mayHaveForgotten', shape: { kind: 'bool' }, durable: false },
+    {
+      name: 'expectedDigests',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'text' } } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'dissenter', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
+    { name: 'unableToPlan', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'planFailed', shape: { kind: 'bool' }, durable: false },
+    { name: 'followsFallback', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'delayedPlan', shape: DelayedPlanShape, durable: false },
+    { name: 'abandonedFor', shape: { kind: 'option', of: AbandonReasonShape }, durable: false },
     { name: 'steps', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape }, durable: false, phases: ['Acting'] },
     { name: 'index', shape: StepIndexShape, durable: false, phases: ['Acting'] },
     { name: 'due', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
@@ -5291,95 +5826,10 @@ const rules: Rules<ControllerConfig, ControllerState> = {
       phases: ['Acting'],
     },
     { name: 'restarting', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
-    {
-      name: 'routes',
-      shape: { kind: 'map', key: { kind: 'int' }, of: RouteShape },
-      durable: false,
-      phases: ['Acting'],
-    },
-    { name: 'exposed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'partial', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'onlyNotified', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'waits', source: 'awaitingNodes', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    {
-      name: 'delays',
-      shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } },
-      durable: false,
-      phases: ['Acting'],
-    },
-    { name: 'barred', shape: { kind: 'set', of: { kind: 'text' } }, durable: false, phases: ['Acting'] },
-    { name: 'unfencingFailed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'deadManFailed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    {
-      name: 'fencing',
-      shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape },
-      durable: false,
-      phases: ['Acting'],
-    },
-    {
-      name: 'vacant',
-      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } },
-      durable: false,
-      phases: ['Acting'],
-    },
-    {
-      name: 'remotes',
-      shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'node' } },
-      durable: false,
-      phases: ['Acting'],
-    },
-    { name: 'held', source: 'awaitingSatellites', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    {
-      name: 'unheard',
-      source: 'inGracePeriod',
-      shape: { kind: 'set', of: { kind: 'node' } },
-      durable: false,
-      phases: ['Acting'],
-    },
-    { name: 'companions', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'unsavedSighting', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
-    { name: 'quorumAwaitsSave', shape: { kind: 'bool' }, durable: false },
-    { name: 'reportAwaitsSave', shape: { kind: 'bool' }, durable: false, phases: ['Waiting'] },
-    { name: 'time', shape: { kind: 'option', of: LocalTimeShape }, durable: false },
-    { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape }, durable: false },
+    { name: 'doubts', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'carried', shape: { kind: 'map', key: { kind: 'node' }, of: CarryoverShape }, durable: false },
-    { name: 'awaitingTime', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'nextExpiry', shape: { kind: 'option', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
-    {
-      name: 'postdated',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
-      durable: false,
-      phases: ['Acting'],
-    },
-    {
-      name: 'pausedPromotions',
-      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } },
-      durable: false,
-      phases: ['Acting'],
-    },
-    { name: 'hadQuorum', shape: { kind: 'bool' }, durable: false },
-    { name: 'neverQuorate', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'memory', shape: GateMemoryShape, durable: false, phases: ['Acting'] },
-    { name: 'refusals', shape: { kind: 'list', of: RefusedActionShape }, durable: false, phases: ['Acting'] },
-    { name: 'retriesAfterRefusal', shape: { kind: 'int' }, durable: false, phases: ['Acting'] },
-    {
-      name: 'roles',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
-      durable: false,
-    },
     { name: 'roleReports', shape: { kind: 'map', key: { kind: 'node' }, of: RoleReportShape }, durable: false },
-    { name: 'mayHaveForgotten', shape: { kind: 'bool' }, durable: false },
-    {
-      name: 'expectedDigests',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'text' } } },
-      durable: false,
-      phases: ['Acting'],
-    },
-    { name: 'dissenter', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
-    { name: 'planFailed', shape: { kind: 'bool' }, durable: false },
-    { name: 'unableToPlan', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'followsFallback', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'delayedPlan', shape: DelayedPlanShape, durable: false },
   ],
   fresh,
   react,
@@ -5387,23 +5837,25 @@ const rules: Rules<ControllerConfig, ControllerState> = {
 }
 
 export const Controller: Machine<ControllerConfig, ControllerState, {
-  hears: Inherited
-    | Loaded
+  hears: Loaded
+    | ProtocolAgreed
     | Transitional
     | Regular
     | Synchronized
-    | StateSetAside
-    | ResetUnproven
     | SatellitesSupported
     | QuorumChanged
     | SaveEnded
+    | StateSetAside
+    | RemotesSeen
+    | StateMayBeOutdated
     | Announced
+    | Inherited
+    | ResetUnproven
     | Finished
     | FencingOver
     | RebootBegan
     | SwitchedOffLate
     | RebootSettled
-    | Clock
     | ShareNodelist
     | ApplyRequest
     | TicketsChanged
@@ -5411,34 +5863,38 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Reconfigured
     | RemoteFound
     | RemoteLost
-    | RemotesSeen
     | RemoteResult
     | RemoteShutdownRequested
     | Proceed
     | SubmitRequest
     | RequestAnswered
     | ClockRead
+    | Clock
     | ActiveSinceBoot
     | PlanDelayed
     | PlanArrived
     | LeaseExpired
-    | GrantInDoubt
-    | ProtocolAgreed,
+    | GrantInDoubt,
   emits: Announce
-    | Execute
     | NodesDown
     | Serving
     | AwaitSave
+    | Execute
+    | CancelRecurring
+    | FencingNeeded
+    | FencingOrdered
     | FencedAlive
     | Drain
-    | FencingOrdered
+    | TicketStopped
     | SatellitesExpected
     | GraceRenewed
     | RenewRing
     | CommandSatellite
+    | ShutdownEscalated
+    | Departing
+    | SubmitRequest
     | ReadClock
     | ActivationRefused
-    | RolesDropped
     | ConfirmationDecided
     | TicketHeldBack
     | PlansDiffer
@@ -5447,13 +5903,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | AbandonPlan
     | RemotesSettled
     | RosterChanged
-    | FencingNeeded
-    | TicketStopped
     | Planned
-    | CancelRecurring
-    | ShutdownEscalated
-    | Departing
-    | SubmitRequest
+    | RolesDropped
     | FirstCib
     | TargetRuns
     | NodelistShared
@@ -5481,23 +5932,25 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   ],
   receives: [],
   hears: [
-    InheritedShape,
     LoadedShape,
+    ProtocolAgreedShape,
     TransitionalShape,
     RegularShape,
     SynchronizedShape,
-    StateSetAsideShape,
-    ResetUnprovenShape,
     SatellitesSupportedShape,
     QuorumChangedShape,
     SaveEndedShape,
+    StateSetAsideShape,
+    RemotesSeenShape,
+    StateMayBeOutdatedShape,
     AnnouncedShape,
+    InheritedShape,
+    ResetUnprovenShape,
     FinishedShape,
     FencingOverShape,
     RebootBeganShape,
     SwitchedOffLateShape,
     RebootSettledShape,
-    ClockShape,
     ShareNodelistShape,
     ApplyRequestShape,
     TicketsChangedShape,
@@ -5505,37 +5958,41 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ReconfiguredShape,
     RemoteFoundShape,
     RemoteLostShape,
-    RemotesSeenShape,
     RemoteResultShape,
     RemoteShutdownRequestedShape,
     ProceedShape,
     SubmitRequestShape,
     RequestAnsweredShape,
     ClockReadShape,
+    ClockShape,
     ActiveSinceBootShape,
     PlanDelayedShape,
     PlanArrivedShape,
     LeaseExpiredShape,
     GrantInDoubtShape,
-    ProtocolAgreedShape,
   ],
   sends: [],
   emits: [
     AnnounceShape,
-    ExecuteShape,
     NodesDownShape,
     ServingShape,
     AwaitSaveShape,
+    ExecuteShape,
+    CancelRecurringShape,
+    FencingNeededShape,
+    FencingOrderedShape,
     FencedAliveShape,
     DrainShape,
-    FencingOrderedShape,
+    TicketStoppedShape,
     SatellitesExpectedShape,
     GraceRenewedShape,
     RenewRingShape,
     CommandSatelliteShape,
+    ShutdownEscalatedShape,
+    DepartingShape,
+    SubmitRequestShape,
     ReadClockShape,
     ActivationRefusedShape,
-    RolesDroppedShape,
     ConfirmationDecidedShape,
     TicketHeldBackShape,
     PlansDifferShape,
@@ -5544,13 +6001,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AbandonPlanShape,
     RemotesSettledShape,
     RosterChangedShape,
-    FencingNeededShape,
-    TicketStoppedShape,
     PlannedShape,
-    CancelRecurringShape,
-    ShutdownEscalatedShape,
-    DepartingShape,
-    SubmitRequestShape,
+    RolesDroppedShape,
     FirstCibShape,
     TargetRunsShape,
     NodelistSharedShape,

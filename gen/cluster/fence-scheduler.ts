@@ -81,6 +81,7 @@ import {
   FencingNeededShape,
   type FencingOrdered,
   FencingOrderedShape,
+  type MemberStatus,
   type ProtocolAgreed,
   ProtocolAgreedShape,
   type Serving,
@@ -215,7 +216,6 @@ const Fenced$ = maker<ControllerMessage>('kind', 'node', 'done', 'succeeded')
 const UnfencingPassed$ = maker<ControllerMessage>('kind', 'ring', 'node', 'succeeded')
 const Unfenced$ = maker<ControllerMessage>('kind', 'node', 'done')
 const FencedBy$ = maker<FencedBy>('kind', 'fencer', 'node', 'succeeded')
-const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
 const SwitchingOn$ = maker<SwitchingOn>('kind', 'nodes')
 const ConsentAsked$ = maker<ConsentAsked>('kind', 'node')
 const SwitchOnProposed$ = maker<ControllerMessage>('kind', 'ring', 'call')
@@ -225,6 +225,7 @@ const QuerySwitchingOff$ = maker<QuerySwitchingOff>('kind', 'proposal')
 const FencingWithdrawn$ = maker<FencingWithdrawn>('kind', 'node')
 const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed', 'tried')
 const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
+const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
 const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
 
 export interface FenceSchedulerConfig {
@@ -360,7 +361,7 @@ function react(name: string): Reaction<FenceSchedulerWork> {
 /** spec/cluster/fencer/consent.mu */
 function onStart(x: FenceSchedulerWork): void {
   const { state } = x
-  if (!x.asked(47, size(state.storedCalls) !== 0)) return x.refuse(47) // no call was in flight
+  if (!x.asked(49, size(state.storedCalls) !== 0)) return x.refuse(49) // no call was in flight
   inherit(x, state.storedCalls)
   publishCalls(x)
 }
@@ -368,11 +369,11 @@ function onStart(x: FenceSchedulerWork): void {
 /** spec/cluster/fencer/consent.mu */
 function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
   const { state } = x
-  state.inheritedCalls = x.wrote(48, without(state.inheritedCalls, setOf<SwitchOn>([call])))
+  state.inheritedCalls = x.wrote(50, without(state.inheritedCalls, setOf<SwitchOn>([call])))
   x.emit(SwitchOnTimedOut$({ kind: 'SwitchOnTimedOut', call }))
   publishCalls(x)
-  if (!x.asked(49, has(state.orphanedCalls, call))) return x.refuse(49) // no report has waited for this call
-  state.orphanedCalls = x.wrote(50, without(state.orphanedCalls, setOf<SwitchOn>([call])))
+  if (!x.asked(51, has(state.orphanedCalls, call))) return x.refuse(51) // no report has waited for this call
+  state.orphanedCalls = x.wrote(52, without(state.orphanedCalls, setOf<SwitchOn>([call])))
   reportEnd(x, call.node)
 }
 
@@ -382,12 +383,12 @@ function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
  */
 function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.fencingProtocol = x.wrote(51, protocol)
-  if (!x.asked(52, state.formed !== null)) return x.refuse(52) // there is nothing to pass on
+  state.fencingProtocol = x.wrote(53, protocol)
+  if (!x.asked(54, state.formed !== null)) return x.refuse(54) // there is nothing to pass on
   const ring = state.formed
   if (ring !== null) {
     // there is nothing to pass on
-    if (!x.asked(53, coordinates(x) && size(state.inheritedCalls) !== 0)) return x.refuse(53)
+    if (!x.asked(55, coordinates(x) && size(state.inheritedCalls) !== 0)) return x.refuse(55)
     x.emit(Announce$({
       kind: 'Announce',
       word: SwitchOnsInFlight$({ kind: 'SwitchOnsInFlight', ring, calls: state.inheritedCalls }),
@@ -398,10 +399,10 @@ function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): 
 /** spec/cluster/fencer/consent.mu */
 function onServing(x: FenceSchedulerWork, { quorate }: Serving): void {
   const { state } = x
-  state.ringQuorate = x.wrote(54, quorate)
-  state.newcomers = x.wrote(55, emptySet<NodeId>())
+  state.ringQuorate = x.wrote(56, quorate)
+  state.newcomers = x.wrote(57, emptySet<NodeId>())
   for (const [node, proposal] of pairs(state.proposals)) {
-    if (x.asked(56, size(proposal.awaited) === 0)) {
+    if (x.asked(58, size(proposal.awaited) === 0)) {
       propose(x, node)
     }
   }
@@ -412,7 +413,7 @@ function onSwitchOnWanted(x: FenceSchedulerWork, { proposal, deserted }: SwitchO
   const { state } = x
   const key = proposal.node
   state.proposals = x.wrote(
-    57,
+    59,
     put(state.proposals, key, Proposal$({ call: proposal, deserted, awaited: emptySet<NodeId>() })),
   )
   propose(x, proposal.node)
@@ -430,29 +431,29 @@ function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff)
 /** spec/cluster/fencer/consent.mu */
 function onSwitchOnFinished(x: FenceSchedulerWork, { node }: SwitchOnFinished): void {
   const { state } = x
-  if (!x.asked(58, has(state.proposed, node))) return x.refuse(58) // no member knows of a call
-  state.proposed = x.wrote(59, put(state.proposed, node, false))
+  if (!x.asked(60, has(state.proposed, node))) return x.refuse(60) // no member knows of a call
+  state.proposed = x.wrote(61, put(state.proposed, node, false))
   reportEnd(x, node)
 }
 
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
   suspendConsent(x, members)
-  state.formed = x.wrote(60, ring)
+  state.formed = x.wrote(62, ring)
   for (const node of keysOf(state.rotations).items) {
     x.cancel(retry(node))
   }
-  state.needed = x.wrote(61, emptyMap<NodeId, Request>())
-  state.ordered = x.wrote(62, emptyMap<NodeId, Request>())
-  state.rotations = x.wrote(63, emptyMap<NodeId, Rotation>())
-  state.rebooters = x.wrote(64, emptyMap<NodeId, NodeId>())
-  state.undelivered = x.wrote(65, emptySet<NodeId>())
-  state.joined = x.wrote(66, members)
+  state.needed = x.wrote(63, emptyMap<NodeId, Request>())
+  state.ordered = x.wrote(64, emptyMap<NodeId, Request>())
+  state.rotations = x.wrote(65, emptyMap<NodeId, Rotation>())
+  state.rebooters = x.wrote(66, emptyMap<NodeId, NodeId>())
+  state.undelivered = x.wrote(67, emptySet<NodeId>())
+  state.joined = x.wrote(68, members)
 }
 
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
-  state.needed = x.wrote(67, requests)
+  state.needed = x.wrote(69, requests)
   reconcile(x)
 }
 
@@ -462,12 +463,12 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
   const open = get(state.ordered, node)
   matched: {
     if (open !== null) {
-      if (x.asked(68, coordinates(x) && open.action !== 'on')) {
-        if (x.asked(69, request.action === 'on')) {
+      if (x.asked(70, coordinates(x) && open.action !== 'on')) {
+        if (x.asked(71, request.action === 'on')) {
           x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
         }
         // the open request stands
-        if (!x.asked(70, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(70)
+        if (!x.asked(72, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(72)
         break matched
       }
     }
@@ -475,7 +476,7 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
       break matched
     }
   }
-  state.ordered = x.wrote(71, put(state.ordered, node, request))
+  state.ordered = x.wrote(73, put(state.ordered, node, request))
   reconcile(x)
 }
 
@@ -485,7 +486,7 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
  */
 function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   const { state } = x
-  if (x.asked(72, has(keysOf(state.ordered), node))) {
+  if (x.asked(74, has(keysOf(state.ordered), node))) {
     endOrder(x, node)
   }
 }
@@ -496,17 +497,17 @@ function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
 
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
   const { self, state } = x
-  if (x.asked(73, done2 && action !== 'on')) {
-    state.undelivered = x.wrote(74, union(state.undelivered, setOf<NodeId>([node])))
+  if (x.asked(75, done2 && action !== 'on')) {
+    state.undelivered = x.wrote(76, union(state.undelivered, setOf<NodeId>([node])))
   }
-  if (x.asked(75, action !== 'on')) {
+  if (x.asked(77, action !== 'on')) {
     x.emit(Announce$({ kind: 'Announce', word: Fenced$({ kind: 'Fenced', node, done: done2, succeeded }) }))
   } else {
     const ring = state.formed
     matched: {
       if (ring !== null) {
         if (x.asked(
-          76,
+          78,
           !done2 && coordinates(x) && has(state.rotations, node) && size(remaining(x, node, self, succeeded)) !== 0,
         )) {
           x.emit(Announce$({
@@ -529,8 +530,8 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched: {
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(77, done2 && from2 === self)) {
-        state.undelivered = x.wrote(78, without(state.undelivered, setOf<NodeId>([node])))
+      if (x.asked(79, done2 && from2 === self)) {
+        state.undelivered = x.wrote(80, without(state.undelivered, setOf<NodeId>([node])))
         break matched
       }
     }
@@ -541,7 +542,7 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched2: {
     if (msg.kind === 'Fenced') {
       const { node: node2, done: done3, succeeded } = msg
-      if (x.asked(79, done3)) {
+      if (x.asked(81, done3)) {
         x.emit(FencedBy$({ kind: 'FencedBy', fencer: from2, node: node2, succeeded }))
         break matched2
       }
@@ -553,46 +554,46 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched3: {
     if (msg.kind === 'Fenced') {
       const { node: node3, done: done4 } = msg
-      if (x.asked(80, !done4 && isUnfencing(x, node3))) {
+      if (x.asked(82, !done4 && isUnfencing(x, node3))) {
         x.ignore('the request was withdrawn')
         break matched3
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node4, done: done5, succeeded: succeeded2 } = msg
-      if (x.asked(81, !done5)) {
+      if (x.asked(83, !done5)) {
         passOn(x, node4, from2, isUndone(x, node4) ? emptySet<Call>() : succeeded2)
         break matched3
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node5 } = msg
-      if (x.asked(82, has(keysOf(state.ordered), node5))) {
-        state.needed = x.wrote(83, dropKeys(state.needed, setOf<NodeId>([node5])))
+      if (x.asked(84, has(keysOf(state.ordered), node5))) {
+        state.needed = x.wrote(85, dropKeys(state.needed, setOf<NodeId>([node5])))
         endOrder(x, node5)
         break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node6, done: done6 } = msg
-      if (x.asked(84, !done6)) {
+      if (x.asked(86, !done6)) {
         passOn(x, node6, from2, emptySet<Call>())
         break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node7 } = msg
-      if (x.asked(85, has(state.ordered, node7) && isUnfencing(x, node7))) {
-        state.needed = x.wrote(86, dropKeys(state.needed, setOf<NodeId>([node7])))
+      if (x.asked(87, has(state.ordered, node7) && isUnfencing(x, node7))) {
+        state.needed = x.wrote(88, dropKeys(state.needed, setOf<NodeId>([node7])))
         endOrder(x, node7)
         break matched3
       }
     }
     if (msg.kind === 'UnfencingPassed') {
       const { ring, node: node8, succeeded: succeeded3 } = msg
-      if (x.asked(87, same(ring, state.formed) && isUnfencing(x, node8))) {
+      if (x.asked(89, same(ring, state.formed) && isUnfencing(x, node8))) {
         state.rotations = x.wrote(
-          88,
+          90,
           put(
             state.rotations,
             node8,
@@ -608,18 +609,17 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
         break matched3
       }
     }
-    if (msg.kind === 'Brings') {
+    if (msg.kind === 'StatusReport') {
       const { ring: ring2, report } = msg
-      if (x.asked(89, same(ring2, state.formed))) {
-        x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
-        state.incarnations = x.wrote(90, put(state.incarnations, from2, report.since))
-        state.rebooters = x.wrote(
-          91,
-          merge(
-            state.rebooters,
-            mapOf<NodeId, NodeId>(keysOf(report.rebooting).items.map(target => [target, from2] as const)),
-          ),
-        )
+      if (x.asked(91, same(ring2, state.formed))) {
+        noteReport(x, from2, report)
+        break matched3
+      }
+    }
+    if (msg.kind === 'Brings') {
+      const { ring: ring3, report: report2 } = msg
+      if (x.asked(92, same(ring3, state.formed))) {
+        noteReport(x, from2, report2)
         break matched3
       }
     }
@@ -935,21 +935,34 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   }))
 }
 
+function noteReport(x: FenceSchedulerWork, from2: NodeId, report: MemberStatus): void {
+  const { state } = x
+  x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
+  state.incarnations = x.wrote(41, put(state.incarnations, from2, report.since))
+  state.rebooters = x.wrote(
+    42,
+    merge(
+      state.rebooters,
+      mapOf<NodeId, NodeId>(keysOf(report.rebooting).items.map(target => [target, from2] as const)),
+    ),
+  )
+}
+
 /** Gives the turn to the next member after a failure, or ends the round. */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
   // the request was withdrawn
   if (!x.asked(
-    41,
+    43,
     has(keysOf(state.rotations), node) &&
-      itemAt(valueAt(state.rotations, node, '214:38').fencers, 0, '214:38') === from2,
+      itemAt(valueAt(state.rotations, node, '216:38').fencers, 0, '216:38') === from2,
   )) return
-  const rotation = valueAt(state.rotations, node, '215:20')
+  const rotation = valueAt(state.rotations, node, '217:20')
   const all = fencersOf(x, node, rotation.request.action)
   const rest = remaining(x, node, from2, succeeded)
-  if (x.asked(42, size(rest) === 0)) {
+  if (x.asked(44, size(rest) === 0)) {
     state.rotations = x.wrote(
-      43,
+      45,
       put(
         state.rotations,
         node,
@@ -958,15 +971,15 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
     )
     const pause: number = has(keysOf(state.needed), node) ? config.pause : 0
     x.emit(FencingFailed$({ kind: 'FencingFailed', node, action: rotation.request.action, fencers: all, retry: pause }))
-    if (x.asked(44, itemAt(all, 0, '222:10') === self)) {
+    if (x.asked(46, itemAt(all, 0, '224:10') === self)) {
       x.arm(retry(node), config.pause)
     }
-    if (x.asked(45, has(keysOf(state.ordered), node))) {
+    if (x.asked(47, has(keysOf(state.ordered), node))) {
       endOrder(x, node)
     }
   } else {
     state.rotations = x.wrote(
-      46,
+      48,
       put(state.rotations, node, alter(rotation, { fencers: rest, succeeded: union(rotation.succeeded, succeeded) })),
     )
     takeTurn(x, node, 0)
@@ -1005,7 +1018,7 @@ function isUnfencing(x: FenceSchedulerReading, node: NodeId): boolean {
   const { state } = x
   return coordinates(x) &&
     has(state.rotations, node) &&
-    valueAt(state.rotations, node, '204:78').request.action === 'on'
+    valueAt(state.rotations, node, '206:78').request.action === 'on'
 }
 
 /**
@@ -1014,10 +1027,10 @@ function isUnfencing(x: FenceSchedulerReading, node: NodeId): boolean {
  */
 function remaining(x: FenceSchedulerReading, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): List<NodeId> {
   const { state } = x
-  return subset(succeeded, valueAt(state.rotations, node, '209:25').succeeded)
-    ? drop(valueAt(state.rotations, node, '209:61').fencers, 1)
+  return subset(succeeded, valueAt(state.rotations, node, '211:25').succeeded)
+    ? drop(valueAt(state.rotations, node, '211:61').fencers, 1)
     : new List<NodeId>(
-        fencersOf(x, node, valueAt(state.rotations, node, '210:38').request.action).items.filter(n => n !== from2),
+        fencersOf(x, node, valueAt(state.rotations, node, '212:38').request.action).items.filter(n => n !== from2),
       )
 }
 
@@ -1078,57 +1091,58 @@ const sites: readonly Site[] = [
   /* 38 */ { kind: 'assign', file, line: 128, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
   /* 39 */ { kind: 'when', file, line: 141, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
   /* 40 */ { kind: 'when', file, line: 142, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
-  /* 41 */ { kind: 'when', file, line: 214, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
-  /* 42 */ { kind: 'if', file, line: 218, column: 8, text: 'rest == []' },
-  /* 43 */ { kind: 'assign', file, line: 219, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
-  /* 44 */ { kind: 'if', file, line: 222, column: 10, text: 'all[0] == self' },
-  /* 45 */ { kind: 'if', file, line: 223, column: 10, text: 'node in keys(ordered)' },
-  /* 46 */ { kind: 'assign', file, line: 225, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 47 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 44, column: 10, text: 'storedCalls != {}', reason: 'no call was in flight' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 66, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
-  /* 49 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 69, column: 10, text: 'call in orphanedCalls', reason: 'no report has waited for this call' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 70, column: 5, text: 'orphanedCalls := orphanedCalls - { call }', field: 'orphanedCalls' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 80, column: 5, text: 'fencingProtocol := protocol', field: 'fencingProtocol' },
-  /* 52 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 10, text: 'formed is Some(ring) and coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
-  /* 53 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 35, text: 'coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 85, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 86, column: 5, text: 'newcomers := {}', field: 'newcomers' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 88, column: 10, text: 'proposal.awaited == {}' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 93, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 119, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 120, column: 5, text: 'proposed[node] := false', field: 'proposed' },
-  /* 60 */ { kind: 'assign', file, line: 69, column: 5, text: 'formed := Some(ring)', field: 'formed' },
-  /* 61 */ { kind: 'assign', file, line: 71, column: 5, text: 'needed := {}', field: 'needed' },
-  /* 62 */ { kind: 'assign', file, line: 72, column: 5, text: 'ordered := {}', field: 'ordered' },
-  /* 63 */ { kind: 'assign', file, line: 73, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 64 */ { kind: 'assign', file, line: 74, column: 5, text: 'rebooters := {}', field: 'rebooters' },
-  /* 65 */ { kind: 'assign', file, line: 75, column: 5, text: 'undelivered := {}', field: 'undelivered' },
-  /* 66 */ { kind: 'assign', file, line: 76, column: 5, text: 'joined := members', field: 'joined' },
-  /* 67 */ { kind: 'assign', file, line: 86, column: 5, text: 'needed := requests', field: 'needed' },
-  /* 68 */ { kind: 'where', file, line: 91, column: 45, text: 'coordinates() and open.action != "on"' },
-  /* 69 */ { kind: 'if', file, line: 92, column: 10, text: 'request.action == "on"' },
-  /* 70 */ { kind: 'when', file, line: 93, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
-  /* 71 */ { kind: 'assign', file, line: 95, column: 5, text: 'ordered[node] := request', field: 'ordered' },
-  /* 72 */ { kind: 'if', file, line: 101, column: 8, text: 'node in keys(ordered)' },
-  /* 73 */ { kind: 'if', file, line: 159, column: 8, text: 'done and action != "on"' },
-  /* 74 */ { kind: 'assign', file, line: 159, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
-  /* 75 */ { kind: 'if', file, line: 160, column: 8, text: 'action != "on"' },
-  /* 76 */ { kind: 'where', file, line: 163, column: 11, text: 'not done and coordinates() and node in rotations and remaining(node, self, succeeded) != []' },
-  /* 77 */ { kind: 'where', file, line: 174, column: 41, text: 'done and from == self' },
-  /* 78 */ { kind: 'assign', file, line: 175, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
-  /* 79 */ { kind: 'where', file, line: 177, column: 49, text: 'done' },
-  /* 80 */ { kind: 'where', file, line: 181, column: 35, text: 'not done and isUnfencing(node)' },
-  /* 81 */ { kind: 'where', file, line: 182, column: 43, text: 'not done' },
-  /* 82 */ { kind: 'where', file, line: 183, column: 32, text: 'node in keys(ordered)' },
-  /* 83 */ { kind: 'assign', file, line: 184, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 84 */ { kind: 'where', file, line: 187, column: 34, text: 'not done' },
-  /* 85 */ { kind: 'where', file, line: 188, column: 31, text: 'node in ordered and isUnfencing(node)' },
-  /* 86 */ { kind: 'assign', file, line: 189, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 87 */ { kind: 'where', file, line: 192, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
-  /* 88 */ { kind: 'assign', file, line: 193, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
-  /* 89 */ { kind: 'where', file, line: 196, column: 39, text: 'Some(ring) == formed' },
-  /* 90 */ { kind: 'assign', file, line: 198, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
-  /* 91 */ { kind: 'assign', file, line: 199, column: 9, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
+  /* 41 */ { kind: 'assign', file, line: 203, column: 5, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 42 */ { kind: 'assign', file, line: 204, column: 5, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
+  /* 43 */ { kind: 'when', file, line: 216, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
+  /* 44 */ { kind: 'if', file, line: 220, column: 8, text: 'rest == []' },
+  /* 45 */ { kind: 'assign', file, line: 221, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
+  /* 46 */ { kind: 'if', file, line: 224, column: 10, text: 'all[0] == self' },
+  /* 47 */ { kind: 'if', file, line: 225, column: 10, text: 'node in keys(ordered)' },
+  /* 48 */ { kind: 'assign', file, line: 227, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 49 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 44, column: 10, text: 'storedCalls != {}', reason: 'no call was in flight' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 66, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 69, column: 10, text: 'call in orphanedCalls', reason: 'no report has waited for this call' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 70, column: 5, text: 'orphanedCalls := orphanedCalls - { call }', field: 'orphanedCalls' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 80, column: 5, text: 'fencingProtocol := protocol', field: 'fencingProtocol' },
+  /* 54 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 10, text: 'formed is Some(ring) and coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 55 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 35, text: 'coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 85, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 86, column: 5, text: 'newcomers := {}', field: 'newcomers' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 88, column: 10, text: 'proposal.awaited == {}' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 93, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
+  /* 60 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 119, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 120, column: 5, text: 'proposed[node] := false', field: 'proposed' },
+  /* 62 */ { kind: 'assign', file, line: 69, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 63 */ { kind: 'assign', file, line: 71, column: 5, text: 'needed := {}', field: 'needed' },
+  /* 64 */ { kind: 'assign', file, line: 72, column: 5, text: 'ordered := {}', field: 'ordered' },
+  /* 65 */ { kind: 'assign', file, line: 73, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 66 */ { kind: 'assign', file, line: 74, column: 5, text: 'rebooters := {}', field: 'rebooters' },
+  /* 67 */ { kind: 'assign', file, line: 75, column: 5, text: 'undelivered := {}', field: 'undelivered' },
+  /* 68 */ { kind: 'assign', file, line: 76, column: 5, text: 'joined := members', field: 'joined' },
+  /* 69 */ { kind: 'assign', file, line: 86, column: 5, text: 'needed := requests', field: 'needed' },
+  /* 70 */ { kind: 'where', file, line: 91, column: 45, text: 'coordinates() and open.action != "on"' },
+  /* 71 */ { kind: 'if', file, line: 92, column: 10, text: 'request.action == "on"' },
+  /* 72 */ { kind: 'when', file, line: 93, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
+  /* 73 */ { kind: 'assign', file, line: 95, column: 5, text: 'ordered[node] := request', field: 'ordered' },
+  /* 74 */ { kind: 'if', file, line: 101, column: 8, text: 'node in keys(ordered)' },
+  /* 75 */ { kind: 'if', file, line: 159, column: 8, text: 'done and action != "on"' },
+  /* 76 */ { kind: 'assign', file, line: 159, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
+  /* 77 */ { kind: 'if', file, line: 160, column: 8, text: 'action != "on"' },
+  /* 78 */ { kind: 'where', file, line: 163, column: 11, text: 'not done and coordinates() and node in rotations and remaining(node, self, succeeded) != []' },
+  /* 79 */ { kind: 'where', file, line: 174, column: 41, text: 'done and from == self' },
+  /* 80 */ { kind: 'assign', file, line: 175, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
+  /* 81 */ { kind: 'where', file, line: 177, column: 49, text: 'done' },
+  /* 82 */ { kind: 'where', file, line: 181, column: 35, text: 'not done and isUnfencing(node)' },
+  /* 83 */ { kind: 'where', file, line: 182, column: 43, text: 'not done' },
+  /* 84 */ { kind: 'where', file, line: 183, column: 32, text: 'node in keys(ordered)' },
+  /* 85 */ { kind: 'assign', file, line: 184, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 86 */ { kind: 'where', file, line: 187, column: 34, text: 'not done' },
+  /* 87 */ { kind: 'where', file, line: 188, column: 31, text: 'node in ordered and isUnfencing(node)' },
+  /* 88 */ { kind: 'assign', file, line: 189, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 89 */ { kind: 'where', file, line: 192, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
+  /* 90 */ { kind: 'assign', file, line: 193, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
+  /* 91 */ { kind: 'where', file, line: 196, column: 43, text: 'Some(ring) == formed' },
+  /* 92 */ { kind: 'where', file, line: 197, column: 39, text: 'Some(ring) == formed' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
@@ -1176,10 +1190,10 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
     | UnfencingOverruled
     | FencingWithdrawn
     | FencingWanted
+    | Rejoined
     | FencingFailed
     | SwitchOnTimedOut
-    | FencedBy
-    | Rejoined,
+    | FencedBy,
   messages: never,
 }> = {
   kind: 'machine',
@@ -1218,10 +1232,10 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
     UnfencingOverruledShape,
     FencingWithdrawnShape,
     FencingWantedShape,
+    RejoinedShape,
     FencingFailedShape,
     SwitchOnTimedOutShape,
     FencedByShape,
-    RejoinedShape,
   ],
   sites,
   rules,

@@ -135,7 +135,7 @@ const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
 const TicketMembers$ = maker<ControllerMessage>('kind', 'ring', 'hosted', 'managed')
 const MemberCalled$ = maker<MemberCalled>('kind', 'id', 'caller', 'request')
 const MemberAnswered$ = maker<MemberAnswered>('kind', 'id', 'answer')
-const TicketsChanged$ = maker<TicketsChanged>('kind', 'tickets')
+const TicketsChanged$ = maker<TicketsChanged>('kind', 'tickets', 'timed')
 const Grant$ = maker<Grant>('place', 'standby', 'leased')
 const LeaseExpired$ = maker<LeaseExpired>('kind', 'ticket')
 const Expired$ = maker<ControllerMessage>('kind', 'ring', 'ticket', 'place')
@@ -381,7 +381,7 @@ function onSubmitRequest(x: LeasesWork, { order }: SubmitRequest): void {
   if (!x.asked(43, order.kind === 'LeaseTicket')) return x.refuse(43) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '109:5'))
+    x.arm(expires(ticket), delay(validFor, '111:5'))
   } else {}
 }
 
@@ -392,7 +392,7 @@ function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): vo
       const { ticket, validFor, standby } = order
       grant(x, ticket, standby, true)
       if (x.asked(44, from2 !== self)) {
-        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '116:59')), '116:27'))
+        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '118:59')), '118:27'))
       }
       if (x.asked(45, !has(state.armed, expires(ticket)))) {
         expire(x, ticket)
@@ -410,7 +410,7 @@ function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): vo
     }
     if (order.kind === 'SetTicketStandby') {
       const { ticket: ticket3, on } = order
-      if (x.asked(47, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '124:67').leased)) {
+      if (x.asked(47, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '126:67').leased)) {
         x.emit(ApplyRequest$({
           kind: 'Obey',
           order: SetTicket$({ kind: 'SetTicket', ticket: ticket3, granted: true, standby: on }),
@@ -539,12 +539,16 @@ function mergeOfLeases(
 
 function publish(x: LeasesWork): void {
   const { state } = x
-  x.emit(TicketsChanged$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
+  x.emit(TicketsChanged$({
+    kind: 'TicketsAre',
+    tickets: mapValues(state.grants, g => g.standby),
+    timed: subset(keysOf(state.grants), keysOf(state.held)),
+  }))
 }
 
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(13, alter(state.position, { index: int(state.position.index + 1, '133:23') }))
+  state.position = x.wrote(13, alter(state.position, { index: int(state.position.index + 1, '135:23') }))
   state.held = x.wrote(14, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, SequenceNumber>())
 }
@@ -555,7 +559,7 @@ function revoke(x: LeasesWork, ticket: string): void {
     15,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '140:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '142:65').ring, state.position.ring),
   )) {
     state.revoked = x.wrote(16, put(state.revoked, ticket, state.position))
   }
@@ -565,7 +569,7 @@ function revoke(x: LeasesWork, ticket: string): void {
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
-  if (!x.asked(17, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '148:35').leased)) return
+  if (!x.asked(17, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '150:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -573,7 +577,7 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '150:76').place,
+      place: valueAt(state.held, ticket, '152:76').place,
     }),
   }))
   state.held = x.wrote(18, dropKeys(state.held, setOf<string>([ticket])))
@@ -612,12 +616,12 @@ const sites: readonly Site[] = [
   /* 10 */ { kind: 'assign', file, line: 94, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
   /* 11 */ { kind: 'assign', file, line: 98, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
   /* 12 */ { kind: 'assign', file, line: 99, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 13 */ { kind: 'assign', file, line: 133, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 14 */ { kind: 'assign', file, line: 134, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 15 */ { kind: 'if', file, line: 140, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 16 */ { kind: 'assign', file, line: 141, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 17 */ { kind: 'when', file, line: 148, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
-  /* 18 */ { kind: 'assign', file, line: 151, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 13 */ { kind: 'assign', file, line: 135, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 14 */ { kind: 'assign', file, line: 136, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 15 */ { kind: 'if', file, line: 142, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 16 */ { kind: 'assign', file, line: 143, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 17 */ { kind: 'when', file, line: 150, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
+  /* 18 */ { kind: 'assign', file, line: 153, column: 5, text: 'held := held - { ticket }', field: 'held' },
   /* 19 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 40, column: 5, text: 'mutesMembers := protocol < ticketMembersProtocol', field: 'mutesMembers' },
   /* 20 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 51, column: 10, text: 'not tickets subset hostedTickets', reason: 'they are known' },
   /* 21 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 52, column: 5, text: 'hostedTickets := hostedTickets + tickets', field: 'hostedTickets' },
@@ -642,11 +646,11 @@ const sites: readonly Site[] = [
   /* 40 */ { kind: 'if', file, line: 76, column: 8, text: 'held != {} or revoked != {}' },
   /* 41 */ { kind: 'where', file, line: 83, column: 58, text: 'ring == position.ring' },
   /* 42 */ { kind: 'where', file, line: 84, column: 42, text: 'ring == position.ring' },
-  /* 43 */ { kind: 'when', file, line: 108, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
-  /* 44 */ { kind: 'if', file, line: 116, column: 12, text: 'from != self' },
-  /* 45 */ { kind: 'if', file, line: 117, column: 12, text: 'not armed(expires(ticket))' },
-  /* 46 */ { kind: 'if', file, line: 119, column: 49, text: 'granted' },
-  /* 47 */ { kind: 'where', file, line: 124, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
+  /* 43 */ { kind: 'when', file, line: 110, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
+  /* 44 */ { kind: 'if', file, line: 118, column: 12, text: 'from != self' },
+  /* 45 */ { kind: 'if', file, line: 119, column: 12, text: 'not armed(expires(ticket))' },
+  /* 46 */ { kind: 'if', file, line: 121, column: 49, text: 'granted' },
+  /* 47 */ { kind: 'where', file, line: 126, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {

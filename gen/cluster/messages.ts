@@ -1,7 +1,7 @@
 // Written by `npm run gen` from spec/cluster/messages.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, get, keepKeys, keysOf, pairs, without } from '../../src/core/ops.ts'
+import { alter, emptyMap, emptySet, get, keepKeys, keysOf, pairs, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
@@ -20,11 +20,13 @@ import { type FenceEvent, FenceEventShape } from '../cluster/fence-events.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import { type Request, RequestShape, type SwitchOn, SwitchOnShape } from '../cluster/fencer.ts'
 import { type RoleReport, RoleReportShape } from '../cluster/gate/role-reports.ts'
+import type { RoleRecord } from '../cluster/gate/roles.ts'
 import { type Naming, NamingShape } from '../cluster/identity.ts'
 import { type Snapshot, SnapshotShape } from '../cluster/nodelist.ts'
 import {
   type AgentResult,
   AgentResultShape,
+  type Instance,
   type Job,
   JobShape,
   type NodeHistory,
@@ -131,6 +133,30 @@ export type MemberStatus = Rec & {
 }
 
 /**
+ * How far a member's `seen` can be trusted (see `cluster/controller/sightings`). `SinceQuorum`: its daemon has been in a quorate ring.
+ */
+export type StateAge = 'AsSaved' | 'MayBeOutdated' | 'SinceQuorum'
+
+/**
+ * The rest of a report, which the parts of the controller merge with that of the other members.
+ *
+ * - `doubted`: resources that an interrupted live migration may have left active (see `cluster/migration`).
+ * - `roles`: the highest roles that instances may have (`cluster/controller/roles`).
+ * - `deletions`: the deleted resources that may still be active (`cluster/controller/deletions`).
+ * - `neverQuorate`: a partition without quorum may recover resources, and the sender's daemon has never had quorum.
+ * - `canPlan`: the sender's last plan has not failed (`cluster/controller/failed-plans`).
+ */
+export type Knowledge = Rec & {
+  readonly doubted: SortedSet<string>
+  readonly carryover: Carryover
+  readonly roles: RoleReport
+  readonly deletions: SortedSet<Deletion>
+  readonly neverQuorate: boolean
+  readonly canPlan: boolean
+  readonly stateAge: StateAge
+}
+
+/**
  * A resource is locked to `node` (see `cluster/shutdown-locks`). `since` is the cluster's time, once that has been read.
  */
 export type ShutdownLock = Rec & { readonly node: NodeId; readonly since: number | null }
@@ -169,6 +195,11 @@ export type ClusterRequest =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
   | Rec & { readonly kind: 'ConfirmRole'; readonly confirmation: RoleConfirmation }
+
+/**
+ * A `Slow` disk needs seconds for a save. A `Full` one saves in a reserve, which a large change may not fit. A `Failing` one takes no writes.
+ */
+export type DiskCondition = 'Healthy' | 'Slow' | 'Full' | 'Failing'
 
 /**
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
@@ -308,6 +339,17 @@ export type ControllerMessage =
     readonly caller: NodeId
     readonly answer: string
   }
+  | Rec & { readonly kind: 'RequestStored'; readonly ring: Ring; readonly asker: NodeId; readonly id: number }
+  | Rec & { readonly kind: 'DiskState'; readonly ring: Ring; readonly condition: DiskCondition }
+  | Rec & {
+    readonly kind: 'StatusReport'
+    readonly ring: Ring
+    readonly report: MemberStatus
+    readonly knowledge: Knowledge
+  }
+
+/** A member's report in any protocol. */
+export type RingReport = Rec & { readonly ring: Ring; readonly report: MemberStatus }
 
 /** Multicasts a message to all members, including this one. */
 export type Announce = Rec & { readonly kind: 'Announce'; /** msg */ readonly word: ControllerMessage }
@@ -439,8 +481,14 @@ export type Reconfigured = Rec & {
 /** From replication: apply a request that does not change the configuration. */
 export type ApplyRequest = Rec & { readonly kind: 'Obey'; readonly order: ClusterRequest; readonly from: NodeId }
 
-/** From the leases: the granted tickets. The value is true for a ticket on standby. */
-export type TicketsChanged = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
+/**
+ * From the leases: the granted tickets. The value is true for a ticket on standby. `timed`: this node knows when each grant ends.
+ */
+export type TicketsChanged = Rec & {
+  readonly kind: 'TicketsAre'
+  readonly tickets: SortedMap<string, boolean>
+  readonly timed: boolean
+}
 
 /** From the attributes: the transient attributes that the scheduler sees, by node and name. */
 export type AttributesChanged = Rec & {
@@ -617,6 +665,12 @@ export const MemberStatusShape: RecordShape = {
   ],
 }
 
+export const StateAgeShape: EnumShape = {
+  kind: 'enum',
+  name: 'StateAge',
+  cases: [{ name: 'AsSaved', fields: [] }, { name: 'MayBeOutdated', fields: [] }, { name: 'SinceQuorum', fields: [] }],
+}
+
 export const ShutdownLockShape: RecordShape = {
   kind: 'record',
   name: 'ShutdownLock',
@@ -634,6 +688,21 @@ export const CarryoverShape: RecordShape = {
   fields: [
     { name: 'time', shape: { kind: 'option', of: LocalTimeShape } },
     { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape } },
+  ],
+}
+
+export const KnowledgeShape: RecordShape = {
+  kind: 'record',
+  name: 'Knowledge',
+  tag: false,
+  fields: [
+    { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'carryover', shape: CarryoverShape },
+    { name: 'roles', shape: RoleReportShape },
+    { name: 'deletions', shape: { kind: 'set', of: DeletionShape } },
+    { name: 'neverQuorate', shape: { kind: 'bool' } },
+    { name: 'canPlan', shape: { kind: 'bool' } },
+    { name: 'stateAge', shape: StateAgeShape },
   ],
 }
 
@@ -700,6 +769,17 @@ export const ClusterRequestShape: EnumShape = {
     { name: 'Retire', source: 'RequestShutdown', fields: [] },
     { name: 'Barrier', fields: [] },
     { name: 'ConfirmRole', fields: [{ name: 'confirmation', shape: RoleConfirmationShape }] },
+  ],
+}
+
+export const DiskConditionShape: EnumShape = {
+  kind: 'enum',
+  name: 'DiskCondition',
+  cases: [
+    { name: 'Healthy', fields: [] },
+    { name: 'Slow', fields: [] },
+    { name: 'Full', fields: [] },
+    { name: 'Failing', fields: [] },
   ],
 }
 
@@ -973,7 +1053,34 @@ export const ControllerMessageShape: EnumShape = {
         { name: 'answer', shape: { kind: 'text' } },
       ],
     },
+    {
+      name: 'RequestStored',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'asker', shape: { kind: 'node' } },
+        { name: 'id', shape: { kind: 'int' } },
+      ],
+    },
+    {
+      name: 'DiskState',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'condition', shape: DiskConditionShape }],
+    },
+    {
+      name: 'StatusReport',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'report', shape: MemberStatusShape },
+        { name: 'knowledge', shape: KnowledgeShape },
+      ],
+    },
   ],
+}
+
+export const RingReportShape: RecordShape = {
+  kind: 'record',
+  name: 'RingReport',
+  tag: false,
+  fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: MemberStatusShape }],
 }
 
 export const AnnounceShape: RecordShape = {
@@ -1178,7 +1285,10 @@ export const TicketsChangedShape: RecordShape = {
   name: 'TicketsAre',
   source: 'TicketsChanged',
   tag: true,
-  fields: [{ name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } }],
+  fields: [
+    { name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } },
+    { name: 'timed', shape: { kind: 'bool' } },
+  ],
 }
 
 export const AttributesChangedShape: RecordShape = {
@@ -1351,8 +1461,22 @@ export const ProceedShape: RecordShape = {
   fields: [{ name: 'without', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
+const Carryover$ = maker<Carryover>('time', 'locks')
+const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
+const Knowledge$ = maker<Knowledge>('doubted', 'carryover', 'roles', 'deletions', 'neverQuorate', 'canPlan', 'stateAge')
+const RingReport$ = maker<RingReport>('ring', 'report')
 const NodeMapping$ = maker<NodeMapping>('nodes', 'hosts')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
+
+export const noKnowledge: Knowledge = Knowledge$({
+  doubted: emptySet<string>(),
+  carryover: Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() }),
+  roles: RoleReport$({ roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(), mayHaveForgotten: false }),
+  deletions: emptySet<Deletion>(),
+  neverQuorate: false,
+  canPlan: true,
+  stateAge: 'AsSaved',
+})
 
 /**
  * The id of the `Barrier` by which a node that shuts down confirms that all members have recorded its clean shutdown.
@@ -1377,9 +1501,21 @@ export function isPerishable(order: ClusterRequest): boolean {
     order.kind === 'FenceAtOnce'
 }
 
+export function reportIn(msg: ControllerMessage): RingReport | null {
+  if (msg.kind === 'StatusReport') {
+    const { ring, report } = msg
+    return RingReport$({ ring, report })
+  }
+  if (msg.kind === 'Brings') {
+    const { ring: ring2, report: report2 } = msg
+    return RingReport$({ ring: ring2, report: report2 })
+  }
+  return null
+}
+
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '388:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '436:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1419,8 +1555,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '408:44'), valueAt(written, n, '408:64')),
-          '408:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '456:44'), valueAt(written, n, '456:64')),
+          '456:5',
         ),
       }),
     })

@@ -104,7 +104,14 @@ export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: No
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
+/**
+ * It has not waited for the disks of the `unstored` members, so these count as members that may have missed the change.
+ */
+export type Acknowledged = Rec & {
+  readonly kind: 'Acknowledged'
+  readonly revision: Revision
+  readonly unstored: SortedSet<NodeId>
+}
 
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
@@ -201,7 +208,10 @@ export const AcknowledgedShape: RecordShape = {
   kind: 'record',
   name: 'Acknowledged',
   tag: true,
-  fields: [{ name: 'revision', shape: RevisionShape }],
+  fields: [
+    { name: 'revision', shape: RevisionShape },
+    { name: 'unstored', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
 }
 
 export const SupersededShape: RecordShape = {
@@ -517,6 +527,8 @@ export interface ChangesKeptConfig {}
 export interface ChangesKeptState {
   readonly parents: SortedMap<Revision, Revision>
   readonly acknowledged: SortedSet<Revision>
+  /** By node, the acknowledged changes that did not wait for its disk. */
+  readonly unawaited: SortedMap<NodeId, SortedSet<Revision>>
   readonly intersecting: boolean
   readonly armed: SortedSet<Named>
 }
@@ -530,6 +542,7 @@ function freshOfChangesKept(): ChangesKeptState {
   return {
     parents: emptyMap<Revision, Revision>(),
     acknowledged: emptySet<Revision>(),
+    unawaited: emptyMap<NodeId, SortedSet<Revision>>(),
     intersecting: false,
     armed: emptySet(),
   }
@@ -540,6 +553,7 @@ function copyOfChangesKept(state: ChangesKeptState): Open<ChangesKeptState> {
   return {
     parents: state.parents,
     acknowledged: state.acknowledged,
+    unawaited: state.unawaited,
     intersecting: state.intersecting,
     armed: state.armed,
   }
@@ -568,23 +582,47 @@ function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: Node
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
+function onAcknowledged(x: ChangesKeptWork, { revision, unstored }: Acknowledged, node: NodeId): void {
   const { state } = x
-  state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
+  if (x.asked(2, !has(state.acknowledged, revision))) {
+    state.unawaited = x.wrote(
+      3,
+      merge(
+        state.unawaited,
+        mapOf<NodeId, SortedSet<Revision>>(
+          unstored.items.map(
+            n => [n, union(get(state.unawaited, n) ?? emptySet<Revision>(), setOf<Revision>([revision]))] as const
+          ),
+        ),
+      ),
+    )
+  }
+  state.acknowledged = x.wrote(4, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
-  if (!x.asked(3, lacks(x, new2, intersect(state.acknowledged, changesIn(x, old))))) return x.refuse(3)
-  x.assert(4, 'neverReverted', !subset(changesIn(x, new2), changesIn(x, old)))
-  x.assert(5, 'loserKept', preserved)
+  if (!x.asked(5, lacks(x, new2, intersect(state.acknowledged, changesIn(x, old))))) return x.refuse(5)
+  const isOlder = subset(changesIn(x, new2), changesIn(x, old))
+  // the acknowledgement rests on other disks
+  if (!x.asked(
+    6,
+    !isOlder ||
+      lacks(
+        x,
+        new2,
+        intersect(without(state.acknowledged, get(state.unawaited, node) ?? emptySet<Revision>()), changesIn(x, old)),
+      ),
+  )) return x.refuse(6)
+  x.assert(7, 'neverReverted', !isOlder)
+  x.assert(8, 'loserKept', preserved)
 }
 
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
-    6,
+    9,
     'neverMissed',
     !state.intersecting || !lacks(x, revision, only(state.acknowledged, c => c.ring.seq < ring.seq)),
   )
@@ -598,8 +636,8 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '84:5')
-    at2 = valueAt(state.parents, at2, '85:13')
+    round(turn, 1000000, '87:5')
+    at2 = valueAt(state.parents, at2, '88:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -623,19 +661,27 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 96, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 97, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 98, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 100, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 101, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 102, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 105, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 99, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 100, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'if', file, line: 102, column: 8, text: 'revision not in acknowledged' },
+  /* 3 */ { kind: 'assign', file, line: 103, column: 7, text: 'unawaited := unawaited + { n: (get(unawaited, n) ?? {}) + { revision } for n in unstored }', field: 'unawaited' },
+  /* 4 */ { kind: 'assign', file, line: 105, column: 5, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 5 */ { kind: 'when', file, line: 108, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 6 */ { kind: 'when', file, line: 111, column: 10, text: 'not isOlder or lacks(new, (acknowledged - (get(unawaited, node) ?? {})) & changesIn(old))', reason: 'the acknowledgement rests on other disks' },
+  /* 7 */ { kind: 'assert', file, line: 113, column: 27, text: 'not isOlder' },
+  /* 8 */ { kind: 'assert', file, line: 114, column: 23, text: 'preserved' },
+  /* 9 */ { kind: 'assert', file, line: 117, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   state: [
     { name: 'parents', shape: { kind: 'map', key: RevisionShape, of: RevisionShape }, durable: false },
     { name: 'acknowledged', shape: { kind: 'set', of: RevisionShape }, durable: false },
+    {
+      name: 'unawaited',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: RevisionShape } },
+      durable: false,
+    },
     { name: 'intersecting', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfChangesKept,
@@ -799,24 +845,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 130, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 131, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 132, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 135, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 136, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 137, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 139, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 140, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 142, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 145, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 146, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 147, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 151, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 152, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 153, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 155, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 158, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 159, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 142, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 143, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 144, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 147, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 148, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 149, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 151, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 152, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 154, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 157, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 158, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 159, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 163, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 164, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 165, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 167, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 170, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 171, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -955,7 +1001,7 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
 
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '191:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '203:48'), target))
 }
 
 function clear(x: ResetInTimeWork, machine: NodeId): void {
@@ -971,15 +1017,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 184, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 185, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 174, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 174, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 178, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 179, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 182, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 188, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 191, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 196, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 197, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 186, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 186, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 190, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 191, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 194, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 200, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 203, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -1091,9 +1137,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 220, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 222, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 223, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 232, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 234, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 235, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {

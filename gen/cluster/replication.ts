@@ -5,6 +5,7 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
+  among,
   append,
   concat,
   drop,
@@ -14,18 +15,21 @@ import {
   external,
   first,
   get,
+  given,
   has,
   includes,
   intersect,
   keepKeys,
   keepPairs,
   keysOf,
+  last,
   mapValues,
   merge,
   only,
   pairs,
   put,
   size,
+  sortBy,
   subset,
   take,
   toSet,
@@ -42,7 +46,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
@@ -77,6 +80,8 @@ import {
   type Configuration,
   ConfigurationShape,
   type ControllerMessage,
+  type DiskCondition,
+  DiskConditionShape,
   type Drain,
   DrainShape,
   type FirstCib,
@@ -135,6 +140,7 @@ import {
   SaveCommitStateShape,
   type Uncommitted,
   UncommittedShape,
+  mayHaveReplaced,
   presumedCommitted,
   upToDate,
 } from '../cluster/replication/commits.ts'
@@ -177,7 +183,9 @@ import {
   type StoredChecked,
   StoredCheckedShape,
   changesConfiguration,
+  isQuorumOf,
   largestUncheckedEdit,
+  votesIn,
 } from '../cluster/replication/storage.ts'
 import {
   type CommitState,
@@ -192,6 +200,7 @@ import {
 import { withNodesChanged } from '../cluster/roster.ts'
 import {
   commitProtocol,
+  diskQuorumProtocol,
   foundingProtocol,
   identityProtocol,
   keptNamesProtocol,
@@ -211,7 +220,14 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.ts'
+import {
+  type QuorumChanged,
+  QuorumChangedShape,
+  type Tally,
+  TallyShape,
+  type VotesCounted,
+  VotesCountedShape,
+} from '../votequorum/messages.ts'
 
 /**
  * Replicates the configuration and orders requests, in the role of pacemaker-based.
@@ -226,10 +242,10 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * `cluster/replication/introductions` first excludes the configurations of other clusters, and corrects the nodes of every CIB.
  * `cluster/replication/commits` excludes the unacknowledged changes that the cluster has since done without.
  *
- * A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
- * and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
- * delivery of its own message does not prove that any other node has delivered it. Changes of the configuration need quorum,
- * and space on every member's disk (see `cluster/replication/storage`).
+ * A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, and multicasts
+ * `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's delivery of its
+ * own message does not prove that any other node has delivered it. Changes of the configuration need quorum, and also wait for a
+ * quorum of disks (see `cluster/replication/storage`).
  *
  * Invariants, from the monitor `ChangesKept` in `cluster/properties` and from cluster/models/edits:
  *
@@ -271,7 +287,8 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * - `unchecked`: the members whose `SpaceReport` is outstanding.
+ * - `needsDisks`: the answer also waits for `RequestStored`. `storedBy` have sent that, and `unable` have sent `NotStored`.
+ * - `unchecked`: the members whose `SpaceReport` is outstanding, in an older protocol.
  */
 export type Pending = Rec & {
   readonly order: ClusterRequest
@@ -281,6 +298,9 @@ export type Pending = Rec & {
   readonly unchecked: SortedSet<NodeId>
   readonly repeated: boolean
   readonly refused: boolean
+  readonly needsDisks: boolean
+  readonly storedBy: SortedSet<NodeId>
+  readonly unable: SortedSet<NodeId>
 }
 
 /** The contents of a member's `RevisionOffer`. */
@@ -336,6 +356,9 @@ export const PendingShape: RecordShape = {
     { name: 'unchecked', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'repeated', shape: { kind: 'bool' } },
     { name: 'refused', shape: { kind: 'bool' } },
+    { name: 'needsDisks', shape: { kind: 'bool' } },
+    { name: 'storedBy', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'unable', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
 }
 
@@ -359,12 +382,10 @@ const HomeLoaded$ = maker<HomeLoaded>('kind', 'home')
 const CommitStateLoaded$ = maker<CommitStateLoaded>('kind', 'commit')
 const KeptNamesLoaded$ = maker<KeptNamesLoaded>('kind', 'kept')
 const Ring$ = maker<Ring>('rep', 'seq')
-const SpaceReport$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id', 'enough')
-const Announce$ = maker<Announce>('kind', 'word')
-const Applied$ = maker<ControllerMessage>('kind', 'asker', 'id')
-const NotStored$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id')
 const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
 const CibSupplied$ = maker<ControllerMessage>('kind', 'ring', 'configuration')
+const Announce$ = maker<Announce>('kind', 'word')
+const SpaceReport$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id', 'enough')
 const Loaded$ = maker<Loaded>('kind', 'cluster')
 const Revision$ = maker<Revision>('ring', 'epoch')
 const HasDigest$ = maker<ControllerMessage>('kind', 'ring', 'digest')
@@ -372,16 +393,28 @@ const RevisionOffer$ = maker<ControllerMessage>('kind', 'ring', 'revision', 'ser
 const Offer$ = maker<Offer>('revision', 'served', 'protocol')
 const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
 const CibSync$ = maker<ControllerMessage>('kind', 'ring', 'configuration')
-const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
-const CheckSpace$ = maker<CheckSpace>('kind', 'request', 'bytes')
 const InForce$ = maker<InForce>('kind', 'ring', 'revision')
 const Drain$ = maker<Drain>('kind')
 const RequestAnswered$ = maker<RequestAnswered>('kind', 'id', 'done')
-const Pending$ = maker<Pending>('order', 'base', 'waiting', 'revision', 'unchecked', 'repeated', 'refused')
-const DiskReport$ = maker<ControllerMessage>('kind', 'ring', 'full')
-const SpaceWanted$ = maker<ControllerMessage>('kind', 'ring', 'id', 'bytes')
-const CheckStored$ = maker<CheckStored>('kind', 'request')
+const Pending$ = maker<Pending>(
+  'order',
+  'base',
+  'waiting',
+  'revision',
+  'unchecked',
+  'repeated',
+  'refused',
+  'needsDisks',
+  'storedBy',
+  'unable',
+)
+const DiskState$ = maker<ControllerMessage>('kind', 'ring', 'condition')
+const Unchanged$ = maker<Content>('kind')
 const NoSpace$ = maker<NoSpace>('kind', 'id', 'node', 'refused')
+const CheckStored$ = maker<CheckStored>('kind', 'request')
+const NotStored$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id')
+const RequestStored$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id')
+const Applied$ = maker<ControllerMessage>('kind', 'asker', 'id')
 const SaveHome$ = maker<SaveHome>('kind', 'home')
 const SaveKeptNames$ = maker<SaveKeptNames>('kind', 'kept')
 const Naming$ = maker<Naming>('file', 'witnessed', 'established')
@@ -400,15 +433,20 @@ const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const ConflictReport$ = maker<ControllerMessage>('kind', 'revisions')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
+const DiskReport$ = maker<ControllerMessage>('kind', 'ring', 'full')
+const SpaceWanted$ = maker<ControllerMessage>('kind', 'ring', 'id', 'bytes')
+const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
+const CheckSpace$ = maker<CheckSpace>('kind', 'request', 'bytes')
 const Stored$ = maker<Stored>('current', 'discarded')
 const SaveCib$ = maker<SaveCib>('kind', 'stored')
 const RequestSubmitted$ = maker<ControllerMessage>('kind', 'id', 'order', 'base')
 const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
-const Unchanged$ = maker<Content>('kind')
 const Stale$ = maker<Stale>('kind', 'id')
-const Acknowledged$ = maker<Acknowledged>('kind', 'revision')
+const Acknowledged$ = maker<Acknowledged>('kind', 'revision', 'unstored')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
 const Provenance$ = maker<Provenance>('cluster', 'holding', 'fit', 'firstCib', 'nodes')
+
+const DiskCondition$Full$Failing = setOf<DiskCondition>(['Full', 'Failing'])
 
 export { isPerishable } from '../cluster/messages.ts'
 
@@ -427,13 +465,13 @@ export function digestOf(source: string): string {
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '107:13')
+    const h = valueAt(cluster.hosts, n, '111:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '108:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '112:5'), {
             permanent: concat(
               List.of<NameValueSet>(
                 NameValueSet$({
@@ -441,10 +479,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '109:84').permanent,
+              itemAt(cluster.cib.nodes, h, '113:84').permanent,
             ),
           }),
-          '108:5',
+          '112:5',
         ),
       }),
     })
@@ -456,7 +494,7 @@ export function effective(configuration2: Configuration): Cluster {
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '119:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '123:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
@@ -664,9 +702,11 @@ export interface ReplicatorState {
   readonly conflicts: SortedMap<NodeId, List<Revision>>
   /** The ring is quorate. */
   readonly writable: boolean
-  readonly diskFull: boolean
-  /** The members that have reported a full disk on this ring. */
-  readonly fullDisks: SortedSet<NodeId>
+  /** This node's disk. */
+  readonly diskCondition: DiskCondition
+  /** The members that have reported on this ring that their disks are not healthy. */
+  readonly sickDisks: SortedMap<NodeId, DiskCondition>
+  readonly ringVotes: Tally | null
   readonly description: Description | null
   readonly home: Home | null
   /** These two are as in `Naming`. While a ring acts, all its members have witnessed the same. */
@@ -700,6 +740,10 @@ export interface ReplicatorState {
   /** What waits for a save on this ring, oldest first. */
   readonly unsavedRevisions: List<Revision>
   readonly unsavedRevocations: List<RequestKey>
+  /** What this node has last reported by `DiskReport`. */
+  readonly diskFull: boolean
+  /** The members that have reported a full or failing disk on this ring. */
+  readonly fullDisks: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -722,8 +766,9 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     pending: emptyMap<number, Pending>(),
     conflicts: emptyMap<NodeId, List<Revision>>(),
     writable: false,
-    diskFull: false,
-    fullDisks: emptySet<NodeId>(),
+    diskCondition: 'Healthy',
+    sickDisks: emptyMap<NodeId, DiskCondition>(),
+    ringVotes: null,
     description: null,
     home: null,
     established: false,
@@ -746,6 +791,8 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     uncommitted: List.of<Uncommitted>(),
     unsavedRevisions: List.of<Revision>(),
     unsavedRevocations: List.of<RequestKey>(),
+    diskFull: false,
+    fullDisks: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -765,8 +812,9 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     pending: state.pending,
     conflicts: state.conflicts,
     writable: state.writable,
-    diskFull: state.diskFull,
-    fullDisks: state.fullDisks,
+    diskCondition: state.diskCondition,
+    sickDisks: state.sickDisks,
+    ringVotes: state.ringVotes,
     description: state.description,
     home: state.home,
     established: state.established,
@@ -789,6 +837,8 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     uncommitted: state.uncommitted,
     unsavedRevisions: state.unsavedRevisions,
     unsavedRevocations: state.unsavedRevocations,
+    diskFull: state.diskFull,
+    fullDisks: state.fullDisks,
     armed: state.armed,
   }
 }
@@ -808,8 +858,8 @@ function settleOfReplicator(state: Open<ReplicatorState>, first: ReplicatorState
 function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<ReplicatorWork> {
   return match<string, Reaction<ReplicatorWork>>(name)
     .with('start', () => () => {})
+    .with('VotesCounted', () => (x, { body }) => onVotesCounted(x, body as VotesCounted))
     .with('DiskChanged', () => (x, { body }) => onDiskChanged(x, body as DiskChanged))
-    .with('SpaceChecked', () => (x, { body }) => onSpaceChecked(x, body as SpaceChecked))
     .with('StoredChecked', () => (x, { body }) => onStoredChecked(x, body as StoredChecked))
     .with('HomeLoaded', () => (x, { body }) => onHomeLoaded(x, body as HomeLoaded))
     .with('KeptNamesLoaded', () => (x, { body }) => onKeptNamesLoaded(x, body as KeptNamesLoaded))
@@ -819,32 +869,13 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('SupplyCib', () => (x, { body }) => onSupplyCib(x, body as SupplyCib))
     .with('CommitStateLoaded', () => (x, { body }) => onCommitStateLoaded(x, body as CommitStateLoaded))
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
+    .with('SpaceChecked', () => (x, { body }) => onSpaceChecked(x, body as SpaceChecked))
     .with('CibLoaded', () => (x, { body }) => onCibLoaded(x, body as CibLoaded))
     .with('FirstCib', () => (x, { body }) => onFirstCib(x, body as FirstCib))
     .with('Transitional', () => x => onTransitional(x))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
-    .with('Announced', () => onlyFor(
-      'word',
-      [
-        'HasDigest',
-        'Offers',
-        'Introduction',
-        'Hands',
-        'CibSupplied',
-        'CommitOffer',
-        'RevisionStored',
-        'KeepsAside',
-        'Asked',
-        'Applied',
-        'NotStored',
-        'DiskReport',
-        'SpaceWanted',
-        'SpaceReport',
-      ],
-      'the message is for another machine, or from an earlier ring',
-      (x, { body }) => onAnnounced(x, body as Announced),
-    ))
+    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
     .with('Ask', () => (x, { body }) => onSubmitRequest(x, body as SubmitRequest))
     .with('Withdraw', () => (x, { body }) => onWithdraw(x, body as Withdraw))
@@ -853,57 +884,52 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 }
 
 /** spec/cluster/replication/storage.mu */
-function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
+function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
   const { config, state } = x
-  if (!x.asked(109, full !== state.diskFull)) return x.refuse(109) // the value is unchanged
-  state.diskFull = x.wrote(110, full)
-  if (x.asked(111, size(state.replicas) !== 0)) {
+  // no request depends on it
+  if (!x.asked(128, config.tracksCommits && !same(tally, state.ringVotes))) return x.refuse(128)
+  state.ringVotes = x.wrote(129, tally)
+  recountDisks(x)
+}
+
+/** spec/cluster/replication/storage.mu */
+function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
+  const { config, state } = x
+  const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
+  if (!x.asked(130, now !== state.diskCondition)) return x.refuse(130) // the value is unchanged
+  state.diskCondition = x.wrote(131, now)
+  if (x.asked(132, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(112, config.awaitsSaves && !full && state.phase === 'Accepting')) {
+  if (x.asked(133, config.awaitsSaves && !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
 
 /** spec/cluster/replication/storage.mu */
-function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): void {
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: SpaceReport$({ kind: 'SpaceReport', ring: request.ring, asker: request.asker, id: request.id, enough }),
-  }))
-}
-
-/** spec/cluster/replication/storage.mu */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(113, same(request.ring, state.synced))) return x.refuse(113) // the input is from an earlier ring
-  if (x.asked(114, stored)) {
-    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
-  } else {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: NotStored$({ kind: 'NotStored', ring: state.synced, asker: request.asker, id: request.id }),
-    }))
-  }
+  if (!x.asked(134, same(request.ring, state.synced))) return x.refuse(134) // the input is from an earlier ring
+  reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(115, stored)
+  state.home = x.wrote(135, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(116, kept)
+  state.keptNames = x.wrote(136, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
-  if (x.asked(117, state.description !== null || config.tracksCommits)) {
-    state.hasQuorum = x.wrote(118, quorate)
+  if (x.asked(137, state.description !== null || config.tracksCommits)) {
+    state.hasQuorum = x.wrote(138, quorate)
   }
   recordUse(x)
 }
@@ -912,7 +938,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    119,
+    139,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -921,7 +947,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(120, now)
+  state.description = x.wrote(140, now)
   keepNames(
     x,
     keepPairs(
@@ -929,11 +955,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
       (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:79:79').name === name2,
     ),
   )
-  if (x.asked(121, state.established)) {
+  if (x.asked(141, state.established)) {
     recordHome(x)
   }
   if (x.asked(
-    122,
+    142,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:81:28').file, ownFile(x, now)),
   )) {
@@ -944,11 +970,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (!x.asked(123, state.description !== null)) return x.refuse(123) // names are taken as given
-  state.witnessed = x.wrote(124, keepKeys(state.witnessed, roster.active))
+  if (!x.asked(143, state.description !== null)) return x.refuse(143) // names are taken as given
+  state.witnessed = x.wrote(144, keepKeys(state.witnessed, roster.active))
   // the cluster is starting, or its home is recorded
-  if (!x.asked(125, roster.quorate && roster.started && !state.established)) return x.refuse(125)
-  state.established = x.wrote(126, true)
+  if (!x.asked(145, roster.quorate && roster.started && !state.established)) return x.refuse(145)
+  state.established = x.wrote(146, true)
   recordHome(x)
 }
 
@@ -956,7 +982,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(127, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(127)
+  if (!x.asked(147, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(147)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -977,8 +1003,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { config, state } = x
-  if (x.asked(128, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(129, alter(commit, { restored: config.awaitsSaves }))
+  if (x.asked(148, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(149, alter(commit, { restored: config.awaitsSaves }))
   }
 }
 
@@ -986,17 +1012,13 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(130, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(130)
+  if (!x.asked(150, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(150)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(131, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(132, drop(state.unsavedRevocations, 1))
-        if (x.asked(133, stored)) {
-          reportApplied(x, request, false)
-        } else {
-          reportNotStored(x, request)
-        }
+      if (x.asked(151, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(152, drop(state.unsavedRevocations, 1))
+        reportStored(x, request, stored)
         break matched
       }
     }
@@ -1007,9 +1029,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(134, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(135, drop(state.unsavedRevisions, 1))
-        if (x.asked(136, stored)) {
+      if (x.asked(153, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(154, drop(state.unsavedRevisions, 1))
+        if (x.asked(155, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1023,21 +1045,29 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   }
 }
 
+/** spec/cluster/older-protocols/space-checks.mu */
+function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): void {
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: SpaceReport$({ kind: 'SpaceReport', ring: request.ring, asker: request.asker, id: request.id, enough }),
+  }))
+}
+
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(137, stored !== null)) return x.refuse(137) // no CIB is stored, so the initial one applies
+  if (!x.asked(156, stored !== null)) return x.refuse(156) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(138, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(139, stored.discarded)
+    state.loaded = x.wrote(157, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(158, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(140, size(state.loaded) === 0)) return x.refuse(140) // a stored CIB was loaded
+  if (!x.asked(159, size(state.loaded) === 0)) return x.refuse(159) // a stored CIB was loaded
   state.loaded = x.wrote(
-    141,
+    160,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1052,30 +1082,37 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(142, 'Syncing')
+  x.become(161, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(143, 'Syncing')
-  state.synced = x.wrote(144, ring)
-  state.replicas = x.wrote(145, members)
-  state.offers = x.wrote(146, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(147, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(148, emptyMap<NodeId, List<Revision>>())
-  state.fullDisks = x.wrote(149, emptySet<NodeId>())
+  x.become(162, 'Syncing')
+  state.synced = x.wrote(163, ring)
+  state.replicas = x.wrote(164, members)
+  state.offers = x.wrote(165, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(166, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(167, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(168, emptyMap<NodeId, DiskCondition>())
+  state.fullDisks = x.wrote(169, emptySet<NodeId>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(150, isPerishable(p.order))) {
+    if (x.asked(170, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        151,
+        171,
         put(
           state.pending,
           id,
-          alter(p, { waiting: null, unchecked: emptySet<NodeId>(), repeated: p.order.kind === 'Revise' }),
+          alter(p, {
+            waiting: null,
+            unchecked: emptySet<NodeId>(),
+            repeated: p.order.kind === 'Revise',
+            storedBy: emptySet<NodeId>(),
+            unable: emptySet<NodeId>(),
+          }),
         ),
       )
     }
@@ -1084,11 +1121,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(152, same(ring, state.synced))) return x.refuse(152) // the input is from an earlier ring
-  if (x.asked(153, state.diskFull)) {
+  if (!x.asked(172, same(ring, state.synced))) return x.refuse(172) // the input is from an earlier ring
+  if (x.asked(173, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(154, config.comparesDigests)) {
+  if (x.asked(174, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1113,55 +1150,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(155, same(ring, state.synced))) {
-        state.digests = x.wrote(156, put(state.digests, from2, digest))
+      if (x.asked(175, same(ring, state.synced))) {
+        state.digests = x.wrote(176, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(157, same(ring2, state.synced))) {
+      if (x.asked(177, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          158,
+          178,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(159, subset(state.replicas, keysOf(state.offers)))) return x.refuse(159)
-        state.protocol = x.wrote(160, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '260:21'))
+        if (!x.asked(179, subset(state.replicas, keysOf(state.offers)))) return x.refuse(179)
+        state.protocol = x.wrote(180, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '267:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(161, state.protocol >= oldestProtocol)) return x.refuse(161)
+        if (!x.asked(181, state.protocol >= oldestProtocol)) return x.refuse(181)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
         const admitted = admitMembers(x)
-        if (x.asked(162, admitted && allHaveIt(x))) {
+        if (x.asked(182, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), false)
-        } else if (x.asked(163, admitted && self === newest(x))) {
+        } else if (x.asked(183, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(164, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(184, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(165, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(185, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(166, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(186, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(167, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(168, false)
+      if (x.asked(187, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(188, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, isForeignTo(x, from2))
         break matched
@@ -1169,74 +1206,60 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring6, commit: theirs3 } = msg
-      if (x.asked(169, same(ring6, state.synced))) {
-        state.commitOffers = x.wrote(170, put(state.commitOffers, from2, theirs3))
+      if (x.asked(189, same(ring6, state.synced))) {
+        state.commitOffers = x.wrote(190, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring7, revision: theirs4 } = msg
-      if (x.asked(171, same(ring7, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(191, same(ring7, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(172, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(192, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(173, state.phase === 'Accepting')) {
+      if (x.asked(193, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(174, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(194, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
-    if (msg.kind === 'NotStored') {
+    if (msg.kind === 'RequestStored') {
       const { ring: ring8, asker: asker2, id: id3 } = msg
-      if (x.asked(175, isOwnRequest(x, ring8, asker2, id3))) {
-        failForSpace(x, id3, from2, false)
+      if (x.asked(195, isOwnRequest(x, ring8, asker2, id3))) {
+        countDisk(x, id3, from2, true)
         break matched
       }
     }
-    if (msg.kind === 'DiskReport') {
-      const { ring: ring9, full } = msg
-      if (x.asked(176, same(ring9, state.synced))) {
-        state.fullDisks = x.wrote(
-          177,
-          full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
-        )
+    if (msg.kind === 'NotStored') {
+      const { ring: ring9, asker: asker3, id: id4 } = msg
+      if (x.asked(196, isOwnRequest(x, ring9, asker3, id4))) {
+        countDisk(x, id4, from2, false)
         break matched
       }
     }
-    if (msg.kind === 'SpaceWanted') {
-      const { ring: ring10, id: id4, bytes } = msg
-      if (x.asked(178, same(ring10, state.synced))) {
-        x.emit(CheckSpace$({
-          kind: 'CheckSpace',
-          request: RequestKey$({ ring: ring10, asker: from2, id: id4 }),
-          bytes,
-        }))
-        break matched
-      }
-    }
-    if (msg.kind === 'SpaceReport') {
-      const { ring: ring11, asker: asker3, id: id5, enough } = msg
-      if (x.asked(179, isOwnRequest(x, ring11, asker3, id5))) {
-        countSpace(x, id5, from2, enough)
+    if (msg.kind === 'DiskState') {
+      const { ring: ring10, condition } = msg
+      if (x.asked(197, same(ring10, state.synced))) {
+        noteDisk(x, from2, condition)
         break matched
       }
     }
     {
-      x.ignore('the message is for another machine, or from an earlier ring')
+      receiveOfSpace(x, msg, from2)
       break matched
     }
   }
@@ -1245,16 +1268,16 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(180, state.phase === 'Syncing')) {
+  if (x.asked(198, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(181, 'Accepting')
-  state.writable = x.wrote(182, quorate)
-  if (!x.asked(183, quorate)) return x.refuse(183) // nothing changes without quorum
-  state.served = x.wrote(184, true)
-  if (x.asked(185, revision(x).ring.seq === 0)) {
+  x.become(199, 'Accepting')
+  state.writable = x.wrote(200, quorate)
+  if (!x.asked(201, quorate)) return x.refuse(201) // nothing changes without quorum
+  state.served = x.wrote(202, true)
+  if (x.asked(203, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -1262,21 +1285,22 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   }
   storeCorrection(x)
   reportRevision(x)
+  recountDisks(x)
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(186, !has(keysOf(state.pending), id))) return x.refuse(186) // the request is already pending
-  if (x.asked(187, state.wantsCib && same(order, RequestShutdown$({ kind: 'Retire' })))) {
+  if (!x.asked(204, !has(keysOf(state.pending), id))) return x.refuse(204) // the request is already pending
+  if (x.asked(205, state.wantsCib && same(order, RequestShutdown$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  if (x.asked(188, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(206, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    189,
+    207,
     put(
       state.pending,
       id,
@@ -1288,19 +1312,22 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
         unchecked: emptySet<NodeId>(),
         repeated: false,
         refused: false,
+        needsDisks: false,
+        storedBy: emptySet<NodeId>(),
+        unable: emptySet<NodeId>(),
       }),
     ),
   )
-  if (x.asked(190, state.phase === 'Accepting')) {
+  if (x.asked(208, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(191, isPerishable(order))) {
+  } else if (x.asked(209, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(192, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(210, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -1316,32 +1343,55 @@ function reportDisk(x: ReplicatorWork): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: DiskReport$({ kind: 'DiskReport', ring: state.synced, full: state.diskFull }),
+    word: DiskState$({ kind: 'DiskState', ring: state.synced, condition: state.diskCondition }),
   }))
+  reportFullDisk(x)
 }
 
-/** Multicasts a pending request, or first asks the members for space. (spec/cluster/replication/storage.mu) */
+/** spec/cluster/replication/storage.mu */
+function noteDisk(x: ReplicatorWork, member: NodeId, condition: DiskCondition): void {
+  const { state } = x
+  state.sickDisks = x.wrote(
+    0,
+    condition === 'Healthy'
+      ? dropKeys(state.sickDisks, setOf<NodeId>([member]))
+      : merge(state.sickDisks, mapOf<NodeId, DiskCondition>([[member, condition]])),
+  )
+  recountDisks(x)
+}
+
+/** spec/cluster/replication/storage.mu */
+function recountDisks(x: ReplicatorWork): void {
+  const { state } = x
+  if (!x.asked(1, state.phase === 'Accepting' && countsDisks(x))) return // no request waits for a quorum of disks
+  commitStored(x)
+  for (const id of keysOf(state.pending).items) {
+    answerIfDone(x, id)
+  }
+}
+
+/** Multicasts a pending request, unless too few disks could store it. (spec/cluster/replication/storage.mu) */
 function submit(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:55:8').order
+  const failing = setOf<NodeId>(
+    pairs(state.sickDisks).filter(([n, condition]) => condition === 'Failing').map(([n, condition]) => n),
+  )
+  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:100:11').order
   matched: {
     if (it.kind === 'Revise') {
       const { edit } = it
-      if (x.asked(0, needsSpaceCheck(x, edit))) {
-        state.pending = x.wrote(
-          1,
-          put(
-            state.pending,
-            id,
-            alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:56:7'), {
-              unchecked: state.replicas,
-            }),
-          ),
-        )
-        x.emit(Announce$({
-          kind: 'Announce',
-          word: SpaceWanted$({ kind: 'SpaceWanted', ring: state.synced, id, bytes: edit.bytes }),
-        }))
+      if (x.asked(2, !same(edit.content, Unchanged$({ kind: 'Unchanged' })) && !countsDisks(x))) {
+        askForSpace(x, id, edit)
+        break matched
+      }
+    }
+    if (it.kind === 'Revise') {
+      const { edit: edit2 } = it
+      if (x.asked(
+        3,
+        !same(edit2.content, Unchanged$({ kind: 'Unchanged' })) && !isQuorum(x, without(state.replicas, failing)),
+      )) {
+        refuseForSpace(x, id, min(failing, 'spec/cluster/replication/storage.mu:104:9'))
         break matched
       }
     }
@@ -1352,52 +1402,10 @@ function submit(x: ReplicatorWork, id: number): void {
   }
 }
 
-/**
- * Counts a member's `SpaceReport`, and sends the edit after the last one.
- * (spec/cluster/replication/storage.mu)
- */
-function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boolean): void {
+/** An earlier ring may have applied a repeated edit. (spec/cluster/replication/storage.mu) */
+function refuseForSpace(x: ReplicatorWork, id: number, node: NodeId): void {
   const { state } = x
-  // the ring is ending, so the check will be repeated
-  if (!x.asked(
-    2,
-    state.phase === 'Accepting' &&
-      has(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:71:43').unchecked, member),
-  )) return
-  state.pending = x.wrote(
-    3,
-    put(
-      state.pending,
-      id,
-      alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:72:5'), {
-        unchecked: without(
-          valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:72:30').unchecked,
-          setOf<NodeId>([member]),
-        ),
-      }),
-    ),
-  )
-  if (x.asked(4, !enough)) {
-    failForSpace(x, id, member, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:75:36').repeated)
-  } else if (x.asked(
-    5,
-    size(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:76:15').unchecked) === 0,
-  )) {
-    multicastRequest(x, id)
-  }
-}
-
-/**
- * Confirms an applied request to its sender. A change of the configuration must be on disk first.
- * (spec/cluster/replication/storage.mu)
- */
-function reportApplied(x: ReplicatorWork, request: RequestKey, isChange: boolean): void {
-  const { config } = x
-  if (x.asked(6, config.checksStorage && isChange)) {
-    x.emit(CheckStored$({ kind: 'CheckStored', request }))
-  } else {
-    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
-  }
+  failForSpace(x, id, node, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:110:76').repeated)
 }
 
 /** spec/cluster/replication/storage.mu */
@@ -1406,14 +1414,85 @@ function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: bool
   answer(x, id, false)
 }
 
+/**
+ * Confirms a change to its sender when the present configuration is on disk.
+ * (spec/cluster/replication/storage.mu)
+ */
+function reportWhenStored(x: ReplicatorWork, request: RequestKey): void {
+  const { config } = x
+  if (x.asked(4, config.checksStorage)) {
+    x.emit(CheckStored$({ kind: 'CheckStored', request }))
+  } else {
+    reportStored(x, request, true)
+  }
+}
+
+/** spec/cluster/replication/storage.mu */
+function reportStored(x: ReplicatorWork, request: RequestKey, stored: boolean): void {
+  const { state } = x
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: !stored
+      ? NotStored$({ kind: 'NotStored', ring: state.synced, asker: request.asker, id: request.id })
+      : countsDisks(x)
+          ? RequestStored$({ kind: 'RequestStored', ring: state.synced, asker: request.asker, id: request.id })
+          : Applied$({ kind: 'Applied', asker: request.asker, id: request.id }),
+  }))
+}
+
+/** Counts a member's `RequestStored` or `NotStored`. (spec/cluster/replication/storage.mu) */
+function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolean): void {
+  const { state } = x
+  if (x.asked(5, stored)) {
+    state.pending = x.wrote(
+      6,
+      put(
+        state.pending,
+        id,
+        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:135:7'), {
+          storedBy: union(
+            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:135:31').storedBy,
+            setOf<NodeId>([member]),
+          ),
+        }),
+      ),
+    )
+  } else {
+    state.pending = x.wrote(
+      7,
+      put(
+        state.pending,
+        id,
+        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:137:7'), {
+          unable: union(
+            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:137:29').unable,
+            setOf<NodeId>([member]),
+          ),
+        }),
+      ),
+    )
+  }
+  if (x.asked(
+    8,
+    isQuorum(
+      x,
+      without(state.replicas, valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:139:28').unable),
+    ),
+  )) {
+    answerIfDone(x, id)
+  } else {
+    failForSpace(x, id, member, false)
+  }
+}
+
 /** spec/cluster/replication/introductions.mu */
 function recordHome(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(7, state.description !== null)) return // the value is unchanged
+  if (!x.asked(9, state.description !== null)) return // the value is unchanged
   const own = state.description
   if (own !== null) {
-    if (!x.asked(8, !same(state.home, own.home))) return // the value is unchanged
-    state.home = x.wrote(9, own.home)
+    if (!x.asked(10, !same(state.home, own.home))) return // the value is unchanged
+    state.home = x.wrote(11, own.home)
     x.emit(SaveHome$({ kind: 'SaveHome', home: own.home }))
   } else {}
 }
@@ -1421,8 +1500,8 @@ function recordHome(x: ReplicatorWork): void {
 /** spec/cluster/replication/introductions.mu */
 function keepNames(x: ReplicatorWork, now: SortedMap<NodeId, string>): void {
   const { state } = x
-  if (!x.asked(10, !same(now, state.keptNames))) return // the value is unchanged
-  state.keptNames = x.wrote(11, now)
+  if (!x.asked(12, !same(now, state.keptNames))) return // the value is unchanged
+  state.keptNames = x.wrote(13, now)
   x.emit(SaveKeptNames$({ kind: 'SaveKeptNames', kept: now }))
 }
 
@@ -1432,7 +1511,7 @@ function keepNames(x: ReplicatorWork, now: SortedMap<NodeId, string>): void {
  */
 function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(12, state.description !== null)) return // names are taken as given
+  if (!x.asked(14, state.description !== null)) return // names are taken as given
   const own = state.description
   if (own !== null) {
     const differing = renamable(mappingOf(cluster), own.file.names)
@@ -1452,18 +1531,18 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
 /** spec/cluster/replication/introductions.mu */
 function forgetIntroductions(x: ReplicatorWork): void {
   const { state } = x
-  state.namings = x.wrote(13, emptyMap<NodeId, Naming>())
-  state.folders = x.wrote(14, emptyMap<NodeId, Provenance>())
-  state.revisions = x.wrote(15, emptyMap<NodeId, Revision>())
-  state.names = x.wrote(16, emptyMap<NodeId, NodeName>())
-  state.outsiders = x.wrote(17, emptySet<NodeId>())
-  state.wantsCib = x.wrote(18, false)
+  state.namings = x.wrote(15, emptyMap<NodeId, Naming>())
+  state.folders = x.wrote(16, emptyMap<NodeId, Provenance>())
+  state.revisions = x.wrote(17, emptyMap<NodeId, Revision>())
+  state.names = x.wrote(18, emptyMap<NodeId, NodeName>())
+  state.outsiders = x.wrote(19, emptySet<NodeId>())
+  state.wantsCib = x.wrote(20, false)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function introduce(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(19, state.description !== null)) return // names are taken as given
+  if (!x.asked(21, state.description !== null)) return // names are taken as given
   const own = state.description
   if (own !== null) {
     const naming = Naming$({ file: ownFile(x, own), witnessed: state.witnessed, established: state.established })
@@ -1492,15 +1571,15 @@ function noteIntroduction(
   theirs: Revision,
 ): void {
   const { state } = x
-  state.namings = x.wrote(20, put(state.namings, member, naming))
-  if (x.asked(21, !has(state.folders, member))) {
-    state.folders = x.wrote(22, put(state.folders, member, folder))
-    state.revisions = x.wrote(23, put(state.revisions, member, theirs))
+  state.namings = x.wrote(22, put(state.namings, member, naming))
+  if (x.asked(23, !has(state.folders, member))) {
+    state.folders = x.wrote(24, put(state.folders, member, folder))
+    state.revisions = x.wrote(25, put(state.revisions, member, theirs))
   }
   // the CIB cannot change now
-  if (!x.asked(24, state.phase === 'Accepting' && state.writable && identifies(x))) return
+  if (!x.asked(26, state.phase === 'Accepting' && state.writable && identifies(x))) return
   agreeOnNames(x, configuration(x).cluster)
-  if (x.asked(25, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
+  if (x.asked(27, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
     reviseCorrected(x, configuration(x))
   }
 }
@@ -1511,10 +1590,10 @@ function noteIntroduction(
  */
 function admitMembers(x: ReplicatorWork): boolean {
   const { self, state } = x
-  if (x.asked(26, !identifies(x))) {
-    state.witnessed = x.wrote(27, dropKeys(state.witnessed, state.replicas))
+  if (x.asked(28, !identifies(x))) {
+    state.witnessed = x.wrote(29, dropKeys(state.witnessed, state.replicas))
     state.wantsCib = x.wrote(
-      28,
+      30,
       state.folders.values.some(one => one.holding === 'LostCib' || hasMoved(one)) &&
         state.offers.values.every(offer => offer.revision.ring.seq === 0),
     )
@@ -1523,13 +1602,13 @@ function admitMembers(x: ReplicatorWork): boolean {
     for (const [node, why] of pairs(rejected)) {
       x.emit(TurnedAway$({ kind: 'TurnedAway', node, why }))
     }
-    if (x.asked(29, has(rejected, self))) {
+    if (x.asked(31, has(rejected, self))) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
-    if (x.asked(30, size(rejected) !== 0)) {
+    if (x.asked(32, size(rejected) !== 0)) {
       return false
     }
-    state.witnessed = x.wrote(31, withAllKept(x, allWitnessed(state.namings)))
+    state.witnessed = x.wrote(33, withAllKept(x, allWitnessed(state.namings)))
     const listed = max(
       new List<number>(
         state.namings.values.map(
@@ -1539,7 +1618,7 @@ function admitMembers(x: ReplicatorWork): boolean {
       'spec/cluster/replication/introductions.mu:171:20',
     )
     state.outsiders = x.wrote(
-      32,
+      34,
       without(
         state.replicas,
         rightful(
@@ -1550,7 +1629,7 @@ function admitMembers(x: ReplicatorWork): boolean {
       ),
     )
     state.offers = x.wrote(
-      33,
+      35,
       mapValues(
         state.offers,
         (offer2, n3) => alter(offer2, {
@@ -1558,9 +1637,9 @@ function admitMembers(x: ReplicatorWork): boolean {
         }),
       ),
     )
-    state.wantsCib = x.wrote(34, same(state.outsiders, state.replicas))
+    state.wantsCib = x.wrote(36, same(state.outsiders, state.replicas))
   }
-  if (x.asked(35, state.wantsCib)) {
+  if (x.asked(37, state.wantsCib)) {
     x.emit(CibWanted$({ kind: 'CibWanted' }))
   }
   return !state.wantsCib
@@ -1580,15 +1659,15 @@ function setAside(x: ReplicatorWork): void {
 /** spec/cluster/replication/introductions.mu */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(36, identifies(x))) return // the ring takes the CIB's names as given
+  if (!x.asked(38, identifies(x))) return // the ring takes the CIB's names as given
   state.names = x.wrote(
-    37,
+    39,
     withAllKept(
       x,
       agreedNames(state.witnessed, new List<NodelistFile>(state.namings.values.map(m => m.file)), mappingOf(cluster)),
     ),
   )
-  state.joining = x.wrote(38, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
+  state.joining = x.wrote(40, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
 /** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu) */
@@ -1596,7 +1675,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
   noteKeptNames(x, now.cluster)
-  if (x.asked(39, !same(now, given2))) {
+  if (x.asked(41, !same(now, given2))) {
     const before2 = namesIn(given2.cluster)
     const after = namesIn(now.cluster)
     x.emit(NodesCorrected$({
@@ -1628,7 +1707,7 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
-  if (!x.asked(40, !same(now, configuration(x)))) return // the stored CIB is right
+  if (!x.asked(42, !same(now, configuration(x)))) return // the stored CIB is right
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
@@ -1636,27 +1715,27 @@ function storeCorrection(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu */
 function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
   const { state } = x
-  if (!x.asked(41, !same(now, state.commitState))) return // the value is unchanged
-  state.commitState = x.wrote(42, now)
+  if (!x.asked(43, !same(now, state.commitState))) return // the value is unchanged
+  state.commitState = x.wrote(44, now)
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
 /** spec/cluster/replication/commits.mu */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
-  state.commitOffers = x.wrote(43, emptyMap<NodeId, CommitState>())
-  state.committing = x.wrote(44, false)
-  state.reportedRevision = x.wrote(45, null)
-  state.storedRevisions = x.wrote(46, emptyMap<NodeId, Revision>())
-  state.uncommitted = x.wrote(47, List.of<Uncommitted>())
-  state.unsavedRevisions = x.wrote(48, List.of<Revision>())
-  state.unsavedRevocations = x.wrote(49, List.of<RequestKey>())
+  state.commitOffers = x.wrote(45, emptyMap<NodeId, CommitState>())
+  state.committing = x.wrote(46, false)
+  state.reportedRevision = x.wrote(47, null)
+  state.storedRevisions = x.wrote(48, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(49, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(50, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(51, List.of<RequestKey>())
 }
 
 /** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu) */
 function offerCommitState(x: ReplicatorWork): void {
   const { config, state } = x
-  if (x.asked(50, config.tracksCommits)) {
+  if (x.asked(52, config.tracksCommits)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CommitOffer$({ kind: 'CommitOffer', ring: state.synced, commit: ownCommitState(x) }),
@@ -1670,20 +1749,20 @@ function offerCommitState(x: ReplicatorWork): void {
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.committing = x.wrote(51, allTrackCommits(x))
+  state.committing = x.wrote(53, allTrackCommits(x))
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(52, !state.committing)) {
+  if (x.asked(54, !state.committing)) {
     storeCommitState(x, null)
-  } else if (x.asked(53, size(holders) === 0)) {
+  } else if (x.asked(55, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:107:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:108:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:110:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:111:17'),
       restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of states.items) {
-      if (x.asked(54, older(merged.committed, one4.committed))) {
+      if (x.asked(56, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
     }
@@ -1699,7 +1778,7 @@ function adoptCommitState(x: ReplicatorWork): void {
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
-  if (x.asked(55, state.committing && state.hasQuorum)) {
+  if (x.asked(57, state.committing && state.hasQuorum)) {
     const restored = ownCommitState(x).restored && !subset(ringNodesOf(configuration(x).cluster), state.replicas)
     storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored }))
   }
@@ -1709,10 +1788,11 @@ function recordUse(x: ReplicatorWork): void {
 function reportRevision(x: ReplicatorWork): void {
   const { config, state } = x
   // the revision is committed or reported
-  if (!x.asked(56, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(58, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(59, state.writable)) return // nothing is committed without quorum
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(57, revision(x))
-  if (x.asked(58, config.awaitsSaves)) {
+  state.reportedRevision = x.wrote(60, revision(x))
+  if (x.asked(61, config.awaitsSaves)) {
     awaitRevision(x)
   } else {
     announceStored(x, revision(x))
@@ -1722,7 +1802,7 @@ function reportRevision(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
-  if (x.asked(59, same(state.replicas, setOf<NodeId>([self])))) {
+  if (x.asked(62, same(state.replicas, setOf<NodeId>([self])))) {
     countStored(x, self, saved)
   } else {
     x.emit(Announce$({
@@ -1735,51 +1815,66 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 /** spec/cluster/replication/commits.mu */
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: ClusterRequest): void {
   const { config, state } = x
-  if (x.asked(60, changesConfiguration(order) && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(61, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
-    if (x.asked(62, config.awaitsSaves)) {
+  if (x.asked(63, countsDisks(x) || !mustBeStored(x, order))) {
+    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
+  }
+  if (x.asked(64, changesConfiguration(order) && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(65, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+    if (x.asked(66, config.awaitsSaves)) {
       reportRevision(x)
     }
-  } else if (x.asked(63, revocationNeedsSave(x, order))) {
+  } else if (x.asked(67, changesConfiguration(order))) {
+    reportWhenStored(x, request)
+  } else if (x.asked(68, revocationNeedsSave(x, order))) {
     awaitRevocation(x, request)
-  } else {
-    reportApplied(x, request, changesConfiguration(order))
   }
 }
 
 /** spec/cluster/replication/commits.mu */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(64, put(state.storedRevisions, member, theirs))
-  // some members have yet to store it
-  if (!x.asked(
-    65,
-    subset(state.replicas, keysOf(state.storedRevisions)) &&
-      !state.storedRevisions.values.some(other => older(other, theirs)),
-  )) return
-  storeCommitState(x, alter(ownCommitState(x), { committed: theirs }))
-  for (const one of state.uncommitted.items) {
-    if (x.asked(66, !older(theirs, one.revision))) {
-      reportApplied(x, one.request, true)
-    }
-  }
-  state.uncommitted = x.wrote(
-    67,
-    new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(theirs, one2.revision))),
+  state.storedRevisions = x.wrote(69, put(state.storedRevisions, member, theirs))
+  commitStored(x)
+}
+
+/** Commits the newest revision that enough disks have. (spec/cluster/replication/commits.mu) */
+function commitStored(x: ReplicatorWork): void {
+  const { state } = x
+  const candidates = new List<Revision>(
+    sortBy(
+      state.storedRevisions.values.filter(r => areEnoughDisks(x, holdersOf(x, r), emptySet<NodeId>())),
+      r => [r.epoch, r.ring.seq],
+    ),
   )
+  if (!x.asked(70, last(candidates) !== null)) return // too few disks have a new revision
+  const stored = last(candidates)
+  if (stored !== null) {
+    // too few disks have a new revision
+    if (!x.asked(71, state.writable && !older(stored, ownCommitState(x).committed))) return
+    storeCommitState(x, alter(ownCommitState(x), { committed: stored }))
+    for (const one of state.uncommitted.items) {
+      if (x.asked(72, !older(stored, one.revision))) {
+        reportWhenStored(x, one.request)
+      }
+    }
+    state.uncommitted = x.wrote(
+      73,
+      new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(stored, one2.revision))),
+    )
+  } else {}
 }
 
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
-  state.unsavedRevisions = x.wrote(68, append(state.unsavedRevisions, revision(x)))
+  state.unsavedRevisions = x.wrote(74, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
-  state.unsavedRevocations = x.wrote(69, append(state.unsavedRevocations, request))
+  state.unsavedRevocations = x.wrote(75, append(state.unsavedRevocations, request))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
 }
 
@@ -1790,19 +1885,10 @@ function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
 function failUncommitted(x: ReplicatorWork): void {
   const { state } = x
   for (const one of state.uncommitted.items) {
-    reportNotStored(x, one.request)
+    reportStored(x, one.request, false)
   }
-  state.uncommitted = x.wrote(70, List.of<Uncommitted>())
-  state.reportedRevision = x.wrote(71, null)
-}
-
-/** spec/cluster/replication/slow-saves.mu */
-function reportNotStored(x: ReplicatorWork, request: RequestKey): void {
-  const { state } = x
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: NotStored$({ kind: 'NotStored', ring: state.synced, asker: request.asker, id: request.id }),
-  }))
+  state.uncommitted = x.wrote(76, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(77, null)
 }
 
 /**
@@ -1813,13 +1899,13 @@ function reportNotStored(x: ReplicatorWork, request: RequestKey): void {
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(72, foreign)) {
+  if (x.asked(78, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(73, !same(given2, before2))) {
+  } else if (x.asked(79, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(74, conflict)) {
+    if (x.asked(80, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
@@ -1834,7 +1920,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(75, size(state.discarded) !== 0)) {
+  if (x.asked(81, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
@@ -1845,7 +1931,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
       }),
     }))
   }
-  state.founders = x.wrote(76, foundingNodes(x))
+  state.founders = x.wrote(82, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
@@ -1856,15 +1942,124 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
 /** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(77, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(83, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+}
+
+/**
+ * The protocol of a new ring is not known yet when this is due.
+ * (spec/cluster/older-protocols/space-checks.mu)
+ */
+function reportFullDisk(x: ReplicatorWork): void {
+  const { state } = x
+  const wasFull = state.diskFull
+  state.diskFull = x.wrote(84, among<DiskCondition>(state.diskCondition, 'Full', 'Failing'))
+  if (x.asked(85, (state.diskFull || wasFull) && (state.phase === 'Syncing' || !countsDisks(x)))) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: DiskReport$({ kind: 'DiskReport', ring: state.synced, full: state.diskFull }),
+    }))
+  }
+}
+
+/** spec/cluster/older-protocols/space-checks.mu */
+function askForSpace(x: ReplicatorWork, id: number, edit: Edit): void {
+  const { config, state } = x
+  if (x.asked(86, config.checksStorage && (size(state.fullDisks) !== 0 || edit.bytes > largestUncheckedEdit))) {
+    state.pending = x.wrote(
+      87,
+      put(
+        state.pending,
+        id,
+        alter(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:33:7'), {
+          unchecked: state.replicas,
+        }),
+      ),
+    )
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: SpaceWanted$({ kind: 'SpaceWanted', ring: state.synced, id, bytes: edit.bytes }),
+    }))
+  } else {
+    multicastRequest(x, id)
+  }
+}
+
+/** spec/cluster/older-protocols/space-checks.mu */
+function receiveOfSpace(x: ReplicatorWork, msg: ControllerMessage, from2: NodeId): void {
+  const { state } = x
+  matched: {
+    if (msg.kind === 'DiskReport') {
+      const { ring, full } = msg
+      if (x.asked(88, same(ring, state.synced))) {
+        state.fullDisks = x.wrote(
+          89,
+          full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
+        )
+        break matched
+      }
+    }
+    if (msg.kind === 'SpaceWanted') {
+      const { ring: ring2, id, bytes } = msg
+      if (x.asked(90, same(ring2, state.synced))) {
+        x.emit(CheckSpace$({ kind: 'CheckSpace', request: RequestKey$({ ring: ring2, asker: from2, id }), bytes }))
+        break matched
+      }
+    }
+    if (msg.kind === 'SpaceReport') {
+      const { ring: ring3, asker, id: id2, enough } = msg
+      if (x.asked(91, isOwnRequest(x, ring3, asker, id2))) {
+        countSpace(x, id2, from2, enough)
+        break matched
+      }
+    }
+    {
+      // the message is for another machine, or from an earlier ring
+      break matched
+    }
+  }
+}
+
+/**
+ * Counts a member's `SpaceReport`, and sends the edit after the last one.
+ * (spec/cluster/older-protocols/space-checks.mu)
+ */
+function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boolean): void {
+  const { state } = x
+  // the ring is ending, so the check will be repeated
+  if (!x.asked(
+    92,
+    state.phase === 'Accepting' &&
+      has(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:59:43').unchecked, member),
+  )) return
+  state.pending = x.wrote(
+    93,
+    put(
+      state.pending,
+      id,
+      alter(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:60:5'), {
+        unchecked: without(
+          valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:60:30').unchecked,
+          setOf<NodeId>([member]),
+        ),
+      }),
+    ),
+  )
+  if (x.asked(94, !enough)) {
+    refuseForSpace(x, id, member)
+  } else if (x.asked(
+    95,
+    size(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:63:15').unchecked) === 0,
+  )) {
+    multicastRequest(x, id)
+  }
 }
 
 /** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(78, List.of<Configuration>(now))
+  state.loaded = x.wrote(96, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(79, state.phase === 'Accepting')) {
+  if (x.asked(97, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -1876,8 +2071,8 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: RequestSubmitted$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '337:52').order,
-      base: valueAt(state.pending, id, '337:77').base,
+      order: valueAt(state.pending, id, '340:52').order,
+      base: valueAt(state.pending, id, '340:77').base,
     }),
   }))
 }
@@ -1891,21 +2086,21 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: numbe
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(80, allowed)) {
+      if (x.asked(98, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(81, allowed)) {
+      if (x.asked(99, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(82, allowed)) {
+      if (x.asked(100, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -1915,48 +2110,56 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: numbe
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(83, !granted)) {
+      if (x.asked(101, !granted)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(84, allowed)) {
+      if (x.asked(102, allowed)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(85, allowed)) {
+  if (x.asked(103, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(86, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(104, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    87,
-    put(state.pending, id, alter(valueAt(state.pending, id, '358:5'), { waiting: state.replicas })),
+    105,
+    put(state.pending, id, alter(valueAt(state.pending, id, '361:5'), { waiting: state.replicas })),
   )
-  if (x.asked(88, !same(revision(x), before2))) {
+  state.pending = x.wrote(
+    106,
+    put(
+      state.pending,
+      id,
+      alter(valueAt(state.pending, id, '362:5'), { needsDisks: countsDisks(x) && mustBeStored(x, order) }),
+    ),
+  )
+  if (x.asked(107, !same(revision(x), before2))) {
     state.pending = x.wrote(
-      89,
-      put(state.pending, id, alter(valueAt(state.pending, id, '359:31'), { revision: revision(x) })),
+      108,
+      put(state.pending, id, alter(valueAt(state.pending, id, '363:31'), { revision: revision(x) })),
     )
   }
-  if (x.asked(90, order.kind === 'Revise')) {
+  if (x.asked(109, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      91,
-      put(state.pending, id, alter(valueAt(state.pending, id, '360:29'), { revision: revision(x) })),
+      110,
+      put(state.pending, id, alter(valueAt(state.pending, id, '364:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    92,
-    put(state.pending, id, alter(valueAt(state.pending, id, '361:5'), { refused: !accepted })),
+    111,
+    put(state.pending, id, alter(valueAt(state.pending, id, '365:5'), { refused: !accepted })),
   )
-  if (x.asked(93, !accepted && !valueAt(state.pending, id, '364:29').repeated)) {
+  if (x.asked(112, !accepted && !valueAt(state.pending, id, '368:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(94, !allowed)) {
+  if (x.asked(113, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -1967,27 +2170,27 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: numbe
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(95, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(114, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(96, size(results) === 0)) {
+  if (x.asked(115, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(97, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(98, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(116, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(117, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(99, edit.resolves)) {
+  if (x.asked(118, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '392:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '396:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -2003,20 +2206,37 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(100, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(119, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. */
+/** Counts a member's `Applied`. */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(101, valueAt(state.pending, id, '414:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '415:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(102, put(state.pending, id, alter(valueAt(state.pending, id, '416:5'), { waiting })))
-  if (x.asked(103, size(waiting) === 0)) {
+  if (!x.asked(120, valueAt(state.pending, id, '418:10').waiting !== null)) return
+  state.pending = x.wrote(
+    121,
+    put(
+      state.pending,
+      id,
+      alter(valueAt(state.pending, id, '419:5'), {
+        waiting: without(valueAt(state.pending, id, '419:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
+      }),
+    ),
+  )
+  answerIfDone(x, id)
+}
+
+function answerIfDone(x: ReplicatorWork, id: number): void {
+  const { state } = x
+  const one = valueAt(state.pending, id, '423:15')
+  if (x.asked(
+    122,
+    same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
+  )) {
     answer(x, id, true)
   }
 }
@@ -2024,15 +2244,21 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 /** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '422:32').refused
-  if (x.asked(104, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '431:32').refused
+  if (x.asked(123, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '424:11').revision
+  const made = valueAt(state.pending, id, '433:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(105, done2 && made.epoch > 0)) {
-        x.emit(Acknowledged$({ kind: 'Acknowledged', revision: made }))
+      if (x.asked(124, done2 && made.epoch > 0)) {
+        x.emit(Acknowledged$({
+          kind: 'Acknowledged',
+          revision: made,
+          unstored: valueAt(state.pending, id, '436:22').needsDisks
+            ? without(state.replicas, valueAt(state.pending, id, '436:61').storedBy)
+            : emptySet<NodeId>(),
+        }))
         break matched
       }
     }
@@ -2041,7 +2267,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(106, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(125, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
@@ -2070,8 +2296,8 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(107, List.of<Configuration>())
-  state.conflicts = x.wrote(108, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(126, List.of<Configuration>())
+  state.conflicts = x.wrote(127, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2082,11 +2308,38 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
+/**
+ * Whether the rule of this file applies. Otherwise a request waits for every member's disk.
+ * (spec/cluster/replication/storage.mu)
+ */
+function countsDisks({ state }: ReplicatorReading): boolean {
+  return state.committing && state.protocol >= diskQuorumProtocol
+}
+
 /** spec/cluster/replication/storage.mu */
-function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): boolean {
-  return config.checksStorage &&
-    !same(edit.content, Unchanged$({ kind: 'Unchanged' })) &&
-    (size(state.fullDisks) !== 0 || edit.bytes > largestUncheckedEdit)
+function isQuorum(x: ReplicatorReading, some: SortedSet<NodeId>): boolean {
+  const { state } = x
+  return subset(state.replicas, some) ||
+    countsDisks(x) && given(state.ringVotes, it => it !== null ? isQuorumOf(it, some) : false)
+}
+
+/** spec/cluster/replication/storage.mu */
+function isMajority({ state }: ReplicatorReading, some: SortedSet<NodeId>): boolean {
+  return size(some) > 1 &&
+    given(
+      state.ringVotes,
+      it => it !== null ? int(2 * votesIn(it, some), 'spec/cluster/replication/storage.mu:65:57') > it.expected : false,
+    )
+}
+
+/**
+ * Whether the disks of `stored` are enough, although those of `unable` will not follow.
+ * (spec/cluster/replication/storage.mu)
+ */
+function areEnoughDisks(x: ReplicatorReading, stored: SortedSet<NodeId>, unable: SortedSet<NodeId>): boolean {
+  const { state } = x
+  return isQuorum(x, stored) &&
+    (isMajority(x, stored) || subset(state.replicas, union(union(stored, unable), keysOf(state.sickDisks))))
 }
 
 /**
@@ -2231,9 +2484,9 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   const states = dropKeys(state.commitOffers, state.outsiders)
   const open = keepPairs(states, (n, one) => states.values.every(other => older(other.committed, one.revision)))
   const doubtful = setOf<NodeId>(
-    pairs(open).filter(
-      ([n2, one2]) => upToDate(states).values.some(other2 => other2.restored && older(other2.revision, one2.revision))
-    ).map(([n2, one2]) => n2),
+    pairs(open).filter(([n2, one2]) => upToDate(states).values.some(other2 => mayHaveReplaced(other2, one2))).map(
+      ([n2, one2]) => n2
+    ),
   )
   return union(
     doubtful,
@@ -2252,14 +2505,26 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:94:11'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:95:45'))
+    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:97:11'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:98:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
 function awaitsCommit(x: ReplicatorReading): boolean {
   const { state } = x
   return state.committing && !same(ownCommitState(x).committed, revision(x))
+}
+
+/** spec/cluster/replication/commits.mu */
+function mustBeStored(x: ReplicatorReading, order: ClusterRequest): boolean {
+  return changesConfiguration(order) || revocationNeedsSave(x, order)
+}
+
+/** spec/cluster/replication/commits.mu */
+function holdersOf({ state }: ReplicatorReading, wanted: Revision): SortedSet<NodeId> {
+  return setOf<NodeId>(
+    pairs(state.storedRevisions).filter(([n, stored]) => !older(stored, wanted)).map(([n, stored]) => n),
+  )
 }
 
 /**
@@ -2304,11 +2569,11 @@ function newest(x: ReplicatorReading): NodeId {
 }
 
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '192:39')
+  return itemAt(state.loaded, 0, '198:39')
 }
 
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '193:29').lineage, 0, '193:29')
+  return itemAt(itemAt(state.loaded, 0, '199:29').lineage, 0, '199:29')
 }
 
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
@@ -2322,7 +2587,7 @@ function isCurrent(x: ReplicatorReading, base: Revision): boolean {
 
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '432:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '444:55') })
 }
 
 /**
@@ -2363,199 +2628,217 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 55, column: 46, text: 'needsSpaceCheck(edit)' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 56, column: 7, text: 'pending[id].unchecked := replicas', field: 'pending' },
-  /* 2 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 71, column: 10, text: 'phase == Accepting and member in pending[id].unchecked', reason: 'the ring is ending, so the check will be repeated' },
-  /* 3 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 72, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
-  /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 73, column: 8, text: 'not enough' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 76, column: 15, text: 'pending[id].unchecked == {}' },
-  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 83, column: 8, text: 'config.checksStorage and isChange' },
-  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 5, text: 'home := Some(own.home)', field: 'home' },
-  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 97, column: 5, text: 'keptNames := now', field: 'keptNames' },
-  /* 12 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 102, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 132, column: 5, text: 'namings := {}', field: 'namings' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 133, column: 5, text: 'folders := {}', field: 'folders' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 134, column: 5, text: 'revisions := {}', field: 'revisions' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 135, column: 5, text: 'names := {}', field: 'names' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 136, column: 5, text: 'outsiders := {}', field: 'outsiders' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 137, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 19 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 140, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'namings[member] := naming', field: 'namings' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 8, text: 'member not in folders' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 7, text: 'folders[member] := folder', field: 'folders' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
-  /* 24 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 153, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
-  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 160, column: 8, text: 'not identifies()' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 161, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 162, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'self in rejected' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 10, text: 'rejected != {}' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 172, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 173, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 174, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 8, text: 'wantsCib' },
-  /* 36 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 230, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 5, text: 'names := withAllKept(agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 247, column: 8, text: 'now != given' },
-  /* 40 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 54, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 55, column: 5, text: 'commitState := now', field: 'commitState' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'committing := false', field: 'committing' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 72, column: 8, text: 'config.tracksCommits' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 99, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 8, text: 'not committing' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 104, column: 15, text: 'holders == []' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 121, column: 8, text: 'committing and hasQuorum' },
-  /* 56 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 132, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 134, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 135, column: 8, text: 'config.awaitsSaves' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 138, column: 8, text: 'replicas == { self }' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 147, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 148, column: 10, text: 'config.awaitsSaves' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 149, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 157, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 158, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 162, column: 10, text: 'not older(theirs, one.revision)' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 164, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 78 */ { kind: 'assign', file, line: 217, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 79 */ { kind: 'if', file, line: 219, column: 8, text: 'phase == Accepting' },
-  /* 80 */ { kind: 'where', file, line: 347, column: 26, text: 'allowed' },
-  /* 81 */ { kind: 'where', file, line: 348, column: 41, text: 'allowed' },
-  /* 82 */ { kind: 'where', file, line: 349, column: 34, text: 'allowed' },
-  /* 83 */ { kind: 'where', file, line: 353, column: 38, text: 'not granted' },
-  /* 84 */ { kind: 'if', file, line: 354, column: 15, text: 'allowed' },
-  /* 85 */ { kind: 'if', file, line: 356, column: 8, text: 'allowed' },
-  /* 86 */ { kind: 'when', file, line: 357, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 87 */ { kind: 'assign', file, line: 358, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 88 */ { kind: 'if', file, line: 359, column: 8, text: 'revision() != before' },
-  /* 89 */ { kind: 'assign', file, line: 359, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 90 */ { kind: 'if', file, line: 360, column: 8, text: 'order is Revise(_)' },
-  /* 91 */ { kind: 'assign', file, line: 360, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 92 */ { kind: 'assign', file, line: 361, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 93 */ { kind: 'if', file, line: 364, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 94 */ { kind: 'if', file, line: 368, column: 8, text: 'not allowed' },
-  /* 95 */ { kind: 'if', file, line: 374, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 96 */ { kind: 'if', file, line: 379, column: 8, text: 'results == []' },
-  /* 97 */ { kind: 'if', file, line: 383, column: 8, text: 'edit.content == Unchanged' },
-  /* 98 */ { kind: 'if', file, line: 386, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 99 */ { kind: 'if', file, line: 389, column: 8, text: 'edit.resolves' },
-  /* 100 */ { kind: 'when', file, line: 406, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 101 */ { kind: 'when', file, line: 414, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 102 */ { kind: 'assign', file, line: 416, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 103 */ { kind: 'if', file, line: 417, column: 8, text: 'waiting == {}' },
-  /* 104 */ { kind: 'if', file, line: 423, column: 8, text: 'decided and not done' },
-  /* 105 */ { kind: 'where', file, line: 425, column: 24, text: 'done and made.epoch > 0' },
-  /* 106 */ { kind: 'assign', file, line: 428, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 107 */ { kind: 'assign', file, line: 460, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 108 */ { kind: 'assign', file, line: 461, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 109 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 49, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 90, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 91, column: 8, text: 'stored' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
-  /* 122 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 123 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
-  /* 125 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'established := true', field: 'established' },
-  /* 127 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 49, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 131 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 35, column: 10, text: 'stored' },
-  /* 134 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 137 */ { kind: 'when', file, line: 196, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 138 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 139 */ { kind: 'assign', file, line: 198, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 140 */ { kind: 'when', file, line: 202, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 141 */ { kind: 'assign', file, line: 203, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 142 */ { kind: 'assign', file, line: 224, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 143 */ { kind: 'assign', file, line: 226, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 144 */ { kind: 'assign', file, line: 227, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 145 */ { kind: 'assign', file, line: 228, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 146 */ { kind: 'assign', file, line: 229, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 147 */ { kind: 'assign', file, line: 230, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 148 */ { kind: 'assign', file, line: 231, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 149 */ { kind: 'assign', file, line: 232, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 150 */ { kind: 'if', file, line: 236, column: 10, text: 'isPerishable(p.order)' },
-  /* 151 */ { kind: 'assign', file, line: 239, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 152 */ { kind: 'when', file, line: 244, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 153 */ { kind: 'if', file, line: 245, column: 8, text: 'diskFull' },
-  /* 154 */ { kind: 'if', file, line: 246, column: 8, text: 'config.comparesDigests' },
-  /* 155 */ { kind: 'where', file, line: 256, column: 37, text: 'ring == synced' },
-  /* 156 */ { kind: 'assign', file, line: 256, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 157 */ { kind: 'where', file, line: 257, column: 59, text: 'ring == synced' },
-  /* 158 */ { kind: 'assign', file, line: 258, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 159 */ { kind: 'when', file, line: 259, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 160 */ { kind: 'assign', file, line: 260, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 161 */ { kind: 'when', file, line: 261, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 162 */ { kind: 'if', file, line: 264, column: 12, text: 'admitted and allHaveIt()' },
-  /* 163 */ { kind: 'if', file, line: 266, column: 19, text: 'admitted and self == newest()' },
-  /* 164 */ { kind: 'assign', file, line: 269, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 165 */ { kind: 'where', file, line: 271, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 166 */ { kind: 'where', file, line: 277, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 167 */ { kind: 'where', file, line: 281, column: 38, text: 'ring == synced and wantsCib' },
-  /* 168 */ { kind: 'assign', file, line: 282, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 169 */ { kind: 'where', file, line: 286, column: 39, text: 'ring == synced' },
-  /* 170 */ { kind: 'assign', file, line: 286, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 171 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 172 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 173 */ { kind: 'where', file, line: 289, column: 47, text: 'phase == Accepting' },
-  /* 174 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 175 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 176 */ { kind: 'where', file, line: 292, column: 36, text: 'ring == synced' },
-  /* 177 */ { kind: 'assign', file, line: 292, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 178 */ { kind: 'where', file, line: 294, column: 42, text: 'ring == synced' },
-  /* 179 */ { kind: 'where', file, line: 298, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 180 */ { kind: 'if', file, line: 307, column: 8, text: 'phase == Syncing' },
-  /* 181 */ { kind: 'assign', file, line: 310, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 182 */ { kind: 'assign', file, line: 311, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 183 */ { kind: 'when', file, line: 312, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 184 */ { kind: 'assign', file, line: 313, column: 5, text: 'served := true', field: 'served' },
-  /* 185 */ { kind: 'if', file, line: 315, column: 8, text: 'revision().ring.seq == 0' },
-  /* 186 */ { kind: 'when', file, line: 326, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 187 */ { kind: 'if', file, line: 327, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 188 */ { kind: 'if', file, line: 328, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 189 */ { kind: 'assign', file, line: 333, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 190 */ { kind: 'if', file, line: 334, column: 8, text: 'phase == Accepting' },
-  /* 191 */ { kind: 'if', file, line: 334, column: 50, text: 'isPerishable(order)' },
-  /* 192 */ { kind: 'assign', file, line: 339, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 88, column: 5, text: 'sickDisks := if condition == Healthy then sickDisks - { member } else sickDisks + { member: condition }', field: 'sickDisks' },
+  /* 1 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 92, column: 10, text: 'phase == Accepting and countsDisks()', reason: 'no request waits for a quorum of disks' },
+  /* 2 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 101, column: 26, text: 'edit.content != Unchanged and not countsDisks()' },
+  /* 3 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 102, column: 26, text: 'edit.content != Unchanged and not isQuorum(replicas - failing)' },
+  /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 118, column: 8, text: 'config.checksStorage' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 134, column: 8, text: 'stored' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 135, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 137, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
+  /* 8 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 139, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
+  /* 9 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 12 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 97, column: 5, text: 'keptNames := now', field: 'keptNames' },
+  /* 14 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 102, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 132, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 133, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 134, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 135, column: 5, text: 'names := {}', field: 'names' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 136, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 137, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 21 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 140, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 8, text: 'member not in folders' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 26 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 153, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 160, column: 8, text: 'not identifies()' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 161, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 162, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'self in rejected' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 10, text: 'rejected != {}' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 172, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 173, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 174, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 37 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 8, text: 'wantsCib' },
+  /* 38 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 230, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 5, text: 'names := withAllKept(agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 247, column: 8, text: 'now != given' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 43 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 61, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'commitState := now', field: 'commitState' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'committing := false', field: 'committing' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 73, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 74, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 75, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 79, column: 8, text: 'config.tracksCommits' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 102, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 105, column: 8, text: 'not committing' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 107, column: 15, text: 'holders == []' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 115, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 124, column: 8, text: 'committing and hasQuorum' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 135, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 59 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 136, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 138, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 139, column: 8, text: 'config.awaitsSaves' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 142, column: 8, text: 'replicas == { self }' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 152, column: 8, text: 'countsDisks() or not mustBeStored(order)' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 155, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 156, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 157, column: 10, text: 'config.awaitsSaves' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 15, text: 'changesConfiguration(order)' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 166, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 70 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 71 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 178, column: 10, text: 'not older(stored, one.revision)' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 180, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 25, column: 5, text: 'diskFull := diskCondition in { Full, Failing }', field: 'diskFull' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 26, column: 8, text: '(diskFull or wasFull) and (phase == Syncing or not countsDisks())' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 32, column: 8, text: 'config.checksStorage and (fullDisks != {} or edit.bytes > largestUncheckedEdit)' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 33, column: 7, text: 'pending[id].unchecked := replicas', field: 'pending' },
+  /* 88 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 42, column: 36, text: 'ring == synced' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 42, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 90 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 44, column: 42, text: 'ring == synced' },
+  /* 91 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 48, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 92 */ { kind: 'when', file: 'spec/cluster/older-protocols/space-checks.mu', line: 59, column: 10, text: 'phase == Accepting and member in pending[id].unchecked', reason: 'the ring is ending, so the check will be repeated' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 60, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
+  /* 94 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 61, column: 8, text: 'not enough' },
+  /* 95 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 63, column: 15, text: 'pending[id].unchecked == {}' },
+  /* 96 */ { kind: 'assign', file, line: 223, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 97 */ { kind: 'if', file, line: 225, column: 8, text: 'phase == Accepting' },
+  /* 98 */ { kind: 'where', file, line: 350, column: 26, text: 'allowed' },
+  /* 99 */ { kind: 'where', file, line: 351, column: 41, text: 'allowed' },
+  /* 100 */ { kind: 'where', file, line: 352, column: 34, text: 'allowed' },
+  /* 101 */ { kind: 'where', file, line: 356, column: 38, text: 'not granted' },
+  /* 102 */ { kind: 'if', file, line: 357, column: 15, text: 'allowed' },
+  /* 103 */ { kind: 'if', file, line: 359, column: 8, text: 'allowed' },
+  /* 104 */ { kind: 'when', file, line: 360, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 105 */ { kind: 'assign', file, line: 361, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 106 */ { kind: 'assign', file, line: 362, column: 5, text: 'pending[id].needsDisks := countsDisks() and mustBeStored(order)', field: 'pending' },
+  /* 107 */ { kind: 'if', file, line: 363, column: 8, text: 'revision() != before' },
+  /* 108 */ { kind: 'assign', file, line: 363, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 109 */ { kind: 'if', file, line: 364, column: 8, text: 'order is Revise(_)' },
+  /* 110 */ { kind: 'assign', file, line: 364, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 111 */ { kind: 'assign', file, line: 365, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 112 */ { kind: 'if', file, line: 368, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 113 */ { kind: 'if', file, line: 372, column: 8, text: 'not allowed' },
+  /* 114 */ { kind: 'if', file, line: 378, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 115 */ { kind: 'if', file, line: 383, column: 8, text: 'results == []' },
+  /* 116 */ { kind: 'if', file, line: 387, column: 8, text: 'edit.content == Unchanged' },
+  /* 117 */ { kind: 'if', file, line: 390, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 118 */ { kind: 'if', file, line: 393, column: 8, text: 'edit.resolves' },
+  /* 119 */ { kind: 'when', file, line: 410, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 120 */ { kind: 'when', file, line: 418, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 121 */ { kind: 'assign', file, line: 419, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 122 */ { kind: 'if', file, line: 424, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 123 */ { kind: 'if', file, line: 432, column: 8, text: 'decided and not done' },
+  /* 124 */ { kind: 'where', file, line: 434, column: 24, text: 'done and made.epoch > 0' },
+  /* 125 */ { kind: 'assign', file, line: 440, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 126 */ { kind: 'assign', file, line: 472, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 127 */ { kind: 'assign', file, line: 473, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 128 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 71, column: 10, text: 'config.tracksCommits and Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 72, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 78, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 79, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 132 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'replicas != {}' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 81, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
+  /* 134 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 121, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 143 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
+  /* 145 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'established := true', field: 'established' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 55, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 56, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 151 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 153 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 156 */ { kind: 'when', file, line: 202, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 157 */ { kind: 'assign', file, line: 203, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 158 */ { kind: 'assign', file, line: 204, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 159 */ { kind: 'when', file, line: 208, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 160 */ { kind: 'assign', file, line: 209, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 161 */ { kind: 'assign', file, line: 230, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 162 */ { kind: 'assign', file, line: 232, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 163 */ { kind: 'assign', file, line: 233, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 164 */ { kind: 'assign', file, line: 234, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 165 */ { kind: 'assign', file, line: 235, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 166 */ { kind: 'assign', file, line: 236, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 167 */ { kind: 'assign', file, line: 237, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 168 */ { kind: 'assign', file, line: 238, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 169 */ { kind: 'assign', file, line: 239, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 170 */ { kind: 'if', file, line: 243, column: 10, text: 'isPerishable(p.order)' },
+  /* 171 */ { kind: 'assign', file, line: 246, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_), storedBy: {}, unable: {} }', field: 'pending' },
+  /* 172 */ { kind: 'when', file, line: 251, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 173 */ { kind: 'if', file, line: 252, column: 8, text: 'diskCondition != Healthy' },
+  /* 174 */ { kind: 'if', file, line: 253, column: 8, text: 'config.comparesDigests' },
+  /* 175 */ { kind: 'where', file, line: 263, column: 37, text: 'ring == synced' },
+  /* 176 */ { kind: 'assign', file, line: 263, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 177 */ { kind: 'where', file, line: 264, column: 59, text: 'ring == synced' },
+  /* 178 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 179 */ { kind: 'when', file, line: 266, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 180 */ { kind: 'assign', file, line: 267, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 181 */ { kind: 'when', file, line: 268, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 182 */ { kind: 'if', file, line: 271, column: 12, text: 'admitted and allHaveIt()' },
+  /* 183 */ { kind: 'if', file, line: 273, column: 19, text: 'admitted and self == newest()' },
+  /* 184 */ { kind: 'assign', file, line: 276, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 185 */ { kind: 'where', file, line: 278, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 186 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 187 */ { kind: 'where', file, line: 288, column: 38, text: 'ring == synced and wantsCib' },
+  /* 188 */ { kind: 'assign', file, line: 289, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 189 */ { kind: 'where', file, line: 293, column: 39, text: 'ring == synced' },
+  /* 190 */ { kind: 'assign', file, line: 293, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 191 */ { kind: 'where', file, line: 294, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 192 */ { kind: 'assign', file, line: 295, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 193 */ { kind: 'where', file, line: 296, column: 47, text: 'phase == Accepting' },
+  /* 194 */ { kind: 'where', file, line: 297, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 195 */ { kind: 'where', file, line: 298, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 196 */ { kind: 'where', file, line: 299, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 197 */ { kind: 'where', file, line: 300, column: 40, text: 'ring == synced' },
+  /* 198 */ { kind: 'if', file, line: 309, column: 8, text: 'phase == Syncing' },
+  /* 199 */ { kind: 'assign', file, line: 312, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 200 */ { kind: 'assign', file, line: 313, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 201 */ { kind: 'when', file, line: 314, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 202 */ { kind: 'assign', file, line: 315, column: 5, text: 'served := true', field: 'served' },
+  /* 203 */ { kind: 'if', file, line: 317, column: 8, text: 'revision().ring.seq == 0' },
+  /* 204 */ { kind: 'when', file, line: 329, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 205 */ { kind: 'if', file, line: 330, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 206 */ { kind: 'if', file, line: 331, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 207 */ { kind: 'assign', file, line: 336, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 208 */ { kind: 'if', file, line: 337, column: 8, text: 'phase == Accepting' },
+  /* 209 */ { kind: 'if', file, line: 337, column: 50, text: 'isPerishable(order)' },
+  /* 210 */ { kind: 'assign', file, line: 342, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2575,8 +2858,9 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
       durable: false,
     },
     { name: 'writable', shape: { kind: 'bool' }, durable: false, phases: ['Accepting'] },
-    { name: 'diskFull', shape: { kind: 'bool' }, durable: false },
-    { name: 'fullDisks', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'diskCondition', shape: DiskConditionShape, durable: false },
+    { name: 'sickDisks', shape: { kind: 'map', key: { kind: 'node' }, of: DiskConditionShape }, durable: false },
+    { name: 'ringVotes', shape: { kind: 'option', of: TallyShape }, durable: false },
     { name: 'description', shape: { kind: 'option', of: DescriptionShape }, durable: false },
     { name: 'home', shape: { kind: 'option', of: HomeShape }, durable: false },
     { name: 'established', shape: { kind: 'bool' }, durable: false },
@@ -2599,6 +2883,8 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'uncommitted', shape: { kind: 'list', of: UncommittedShape }, durable: false },
     { name: 'unsavedRevisions', shape: { kind: 'list', of: RevisionShape }, durable: false },
     { name: 'unsavedRevocations', shape: { kind: 'list', of: RequestKeyShape }, durable: false },
+    { name: 'diskFull', shape: { kind: 'bool' }, durable: false },
+    { name: 'fullDisks', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfReplicator,
   react: reactOfReplicator,
@@ -2606,8 +2892,8 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
 }
 
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
-  hears: DiskChanged
-    | SpaceChecked
+  hears: VotesCounted
+    | DiskChanged
     | StoredChecked
     | HomeLoaded
     | KeptNamesLoaded
@@ -2617,6 +2903,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | SupplyCib
     | CommitStateLoaded
     | SaveEnded
+    | SpaceChecked
     | CibLoaded
     | FirstCib
     | Transitional
@@ -2628,8 +2915,8 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Withdraw
     | AmendNodes,
   emits: Announce
-    | CheckStored
     | NoSpace
+    | CheckStored
     | SaveHome
     | SaveKeptNames
     | TurnedAway
@@ -2643,6 +2930,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Superseded
     | Discarded
     | Synchronized
+    | CheckSpace
     | SaveCib
     | ApplyRequest
     | Stale
@@ -2651,7 +2939,6 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Reconfigured
     | Loaded
     | ProtocolAgreed
-    | CheckSpace
     | InForce,
   messages: never,
 }> = {
@@ -2665,8 +2952,8 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   timers: [],
   receives: [],
   hears: [
+    VotesCountedShape,
     DiskChangedShape,
-    SpaceCheckedShape,
     StoredCheckedShape,
     HomeLoadedShape,
     KeptNamesLoadedShape,
@@ -2676,6 +2963,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SupplyCibShape,
     CommitStateLoadedShape,
     SaveEndedShape,
+    SpaceCheckedShape,
     CibLoadedShape,
     FirstCibShape,
     TransitionalShape,
@@ -2690,8 +2978,8 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   sends: [],
   emits: [
     AnnounceShape,
-    CheckStoredShape,
     NoSpaceShape,
+    CheckStoredShape,
     SaveHomeShape,
     SaveKeptNamesShape,
     TurnedAwayShape,
@@ -2705,6 +2993,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SupersededShape,
     DiscardedShape,
     SynchronizedShape,
+    CheckSpaceShape,
     SaveCibShape,
     ApplyRequestShape,
     StaleShape,
@@ -2713,7 +3002,6 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     ReconfiguredShape,
     LoadedShape,
     ProtocolAgreedShape,
-    CheckSpaceShape,
     InForceShape,
   ],
   sites: sitesOfReplicator,

@@ -22,8 +22,8 @@ const { itemAt } = partialOps(file)
 export type Revision = Rec & { readonly ring: Ring; readonly epoch: number }
 
 /**
- * A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows all members of
- * a ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
+ * A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows enough disks of
+ * a quorate ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
  * `restored`: a member has read its state from disk since the last ring of all nodes, so a crash may have lost a later ring.
  */
 export type CommitState = Rec & {

@@ -163,7 +163,7 @@ function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
   matched: {
     if (owner !== null) {
       if (x.asked(6, config.awaitsSaves)) {
-        const number2 = int(min(union(keysOf(state.unsaved), setOf<number>([0])), '75:20') - 1, '75:20')
+        const number2 = int(min(union(keysOf(state.unsaved), setOf<number>([0])), '76:20') - 1, '76:20')
         state.unsaved = x.wrote(7, put(state.unsaved, number2, msg))
         x.emit(AwaitSave$({ kind: 'AwaitSave', owner, number: number2 }))
         break matched
@@ -179,7 +179,7 @@ function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
 function onSaveEnded(x: ControllerWordsWork, { number: number2 }: SaveEnded): void {
   const { state } = x
   if (!x.asked(8, has(state.unsaved, number2))) return x.refuse(8) // another machine waits for it
-  multicastMessage(x, valueAt(state.unsaved, number2, '84:22'))
+  multicastMessage(x, valueAt(state.unsaved, number2, '85:22'))
   state.unsaved = x.wrote(9, dropKeys(state.unsaved, setOf<number>([number2])))
 }
 
@@ -197,7 +197,7 @@ function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): vo
     if (x.asked(13, pid < mostParts)) {
       deliverBody(x, body2, peer)
     } else {
-      assemble(x, body2, mod(pid, mostParts, '110:22'), div(pid, mostParts, '110:41'), peer)
+      assemble(x, body2, mod(pid, mostParts, '111:22'), div(pid, mostParts, '111:41'), peer)
     }
   } else {}
 }
@@ -217,15 +217,15 @@ function onPayloadQueued(x: ControllerWordsWork, { payload }: PayloadQueued): vo
 function multicastMessage(x: ControllerWordsWork, msg: ControllerMessage): void {
   const { config } = x
   const body2 = written(msg)
-  const count = int(div(int(sizeOf(body2) - 1, '89:18'), config.largestPart, '89:17') + 1, '89:17')
+  const count = int(div(int(sizeOf(body2) - 1, '90:18'), config.largestPart, '90:17') + 1, '90:17')
   if (x.asked(0, count === 1)) {
     multicastBody(x, 1, body2)
   } else {
-    for (const i of range(0, int(count - 1, '93:22'), '93:16').items) {
+    for (const i of range(0, int(count - 1, '94:22'), '94:16').items) {
       multicastBody(
         x,
-        int(int(count * mostParts, '95:23') + i, '95:23'),
-        cut(body2, int(i * config.largestPart, '95:56'), int(int(i + 1, '95:81') * config.largestPart, '95:80')),
+        int(int(count * mostParts, '96:23') + i, '96:23'),
+        cut(body2, int(i * config.largestPart, '96:56'), int(int(i + 1, '96:81') * config.largestPart, '96:80')),
       )
     }
   }
@@ -245,8 +245,8 @@ function assemble(x: ControllerWordsWork, body2: string, index: number, count: n
   state.begun = x.wrote(1, dropKeys(state.begun, setOf<NodeId>([peer])))
   if (!x.asked(2, size(before2) === index && index < count)) return // the first fragments were sent on another ring
   // the message exceeds the size limit
-  if (!x.asked(3, sum(before2.items.map(one => sizeOf(one)), '123:10') < largestControllerMessage)) return
-  if (x.asked(4, int(index + 1, '124:8') < count)) {
+  if (!x.asked(3, sum(before2.items.map(one => sizeOf(one)), '124:10') < largestControllerMessage)) return
+  if (x.asked(4, int(index + 1, '125:8') < count)) {
     state.begun = x.wrote(5, put(state.begun, peer, append(before2, body2)))
   } else {
     deliverBody(x, joined(append(before2, body2)), peer)
@@ -275,22 +275,22 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 90, column: 8, text: 'count == 1' },
-  /* 1 */ { kind: 'assign', file, line: 121, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
-  /* 2 */ { kind: 'when', file, line: 122, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
-  /* 3 */ { kind: 'when', file, line: 123, column: 10, text: 'sum(sizeOf(one) for one in before) < largestControllerMessage', reason: 'the message exceeds the size limit' },
-  /* 4 */ { kind: 'if', file, line: 124, column: 8, text: 'index + 1 < count' },
-  /* 5 */ { kind: 'assign', file, line: 125, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
-  /* 6 */ { kind: 'where', file, line: 74, column: 44, text: 'config.awaitsSaves' },
-  /* 7 */ { kind: 'assign', file, line: 76, column: 7, text: 'unsaved[number] := msg', field: 'unsaved' },
-  /* 8 */ { kind: 'when', file, line: 83, column: 10, text: 'number in unsaved', reason: 'another machine waits for it' },
-  /* 9 */ { kind: 'assign', file, line: 85, column: 5, text: 'unsaved := unsaved - { number }', field: 'unsaved' },
-  /* 10 */ { kind: 'assign', file, line: 103, column: 16, text: 'begun := {}', field: 'begun' },
-  /* 11 */ { kind: 'when', file, line: 105, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
-  /* 12 */ { kind: 'when', file, line: 105, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
-  /* 13 */ { kind: 'if', file, line: 107, column: 8, text: 'pid < mostParts' },
-  /* 14 */ { kind: 'when', file, line: 114, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
-  /* 15 */ { kind: 'when', file, line: 114, column: 57, text: 'group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
+  /* 0 */ { kind: 'if', file, line: 91, column: 8, text: 'count == 1' },
+  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
+  /* 2 */ { kind: 'when', file, line: 123, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
+  /* 3 */ { kind: 'when', file, line: 124, column: 10, text: 'sum(sizeOf(one) for one in before) < largestControllerMessage', reason: 'the message exceeds the size limit' },
+  /* 4 */ { kind: 'if', file, line: 125, column: 8, text: 'index + 1 < count' },
+  /* 5 */ { kind: 'assign', file, line: 126, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
+  /* 6 */ { kind: 'where', file, line: 75, column: 44, text: 'config.awaitsSaves' },
+  /* 7 */ { kind: 'assign', file, line: 77, column: 7, text: 'unsaved[number] := msg', field: 'unsaved' },
+  /* 8 */ { kind: 'when', file, line: 84, column: 10, text: 'number in unsaved', reason: 'another machine waits for it' },
+  /* 9 */ { kind: 'assign', file, line: 86, column: 5, text: 'unsaved := unsaved - { number }', field: 'unsaved' },
+  /* 10 */ { kind: 'assign', file, line: 104, column: 16, text: 'begun := {}', field: 'begun' },
+  /* 11 */ { kind: 'when', file, line: 106, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 12 */ { kind: 'when', file, line: 106, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 13 */ { kind: 'if', file, line: 108, column: 8, text: 'pid < mostParts' },
+  /* 14 */ { kind: 'when', file, line: 115, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
+  /* 15 */ { kind: 'when', file, line: 115, column: 57, text: 'group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {

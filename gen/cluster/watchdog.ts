@@ -664,12 +664,12 @@ function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
 
 function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
   const { state } = x
-  state.rules = x.wrote(2, watchdogSettingsOf(cluster))
+  state.rules = x.wrote(3, watchdogSettingsOf(cluster))
 }
 
 function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
   const { state } = x
-  state.rules = x.wrote(3, watchdogSettingsOf(cluster))
+  state.rules = x.wrote(4, watchdogSettingsOf(cluster))
   recount(x)
 }
 
@@ -678,18 +678,18 @@ function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: R
   for (const node of state.rules.hosts.items) {
     x.cancel(wait(node))
   }
-  state.installed = x.wrote(4, ring)
-  state.witnesses = x.wrote(5, members)
-  state.decisive = x.wrote(6, false)
-  state.waiting = x.wrote(7, emptyMap<NodeId, SortedSet<NodeId>>())
+  state.installed = x.wrote(5, ring)
+  state.witnesses = x.wrote(6, members)
+  state.decisive = x.wrote(7, false)
+  state.waiting = x.wrote(8, emptyMap<NodeId, SortedSet<NodeId>>())
   recount(x)
 }
 
 function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving): void {
   const { state } = x
-  state.decisive = x.wrote(8, quorate)
+  state.decisive = x.wrote(9, quorate)
   state.deadlines = x.wrote(
-    9,
+    10,
     keepPairs(state.deadlines, (n, d) => !has(state.witnesses, n) || d.seq === state.installed.seq),
   )
   recount(x)
@@ -697,8 +697,8 @@ function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving
 
 function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitReset): void {
   const { self, state } = x
-  if (!x.asked(10, node !== self)) return x.refuse(10) // the target is this node
-  state.waiting = x.wrote(11, put(state.waiting, node, state.witnesses))
+  if (!x.asked(11, node !== self)) return x.refuse(11) // the target is this node
+  state.waiting = x.wrote(12, put(state.waiting, node, state.witnesses))
   x.emit(Announce$({
     kind: 'Announce',
     word: ResetWaitRequest$({
@@ -720,19 +720,24 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from:
   matched: {
     if (msg.kind === 'Heartbeat') {
       const { ring, deadline: deadline2 } = msg
-      if (x.asked(12, same(ring, state.installed))) {
+      if (x.asked(13, same(ring, state.installed))) {
         if (deadline2 !== null) {
-          state.deadlines = x.wrote(13, put(state.deadlines, from2, Deadline$({ seq: ring.seq, after: deadline2 })))
+          state.deadlines = x.wrote(14, put(state.deadlines, from2, Deadline$({ seq: ring.seq, after: deadline2 })))
         } else {
-          state.deadlines = x.wrote(14, dropKeys(state.deadlines, setOf<NodeId>([from2])))
+          state.deadlines = x.wrote(15, dropKeys(state.deadlines, setOf<NodeId>([from2])))
         }
         x.emit(Announce$({ kind: 'Announce', word: HeartbeatAck$({ kind: 'HeartbeatAck', ring, node: from2 }) }))
         break matched
       }
     }
-    if (msg.kind === 'Brings') {
+    if (msg.kind === 'StatusReport') {
       const { report } = msg
-      state.deadlines = x.wrote(15, keepPairs(state.deadlines, (n, d) => d.seq >= (get(report.seen, n) ?? 0)))
+      forgetDeadlines(x, report.seen)
+      break matched
+    }
+    if (msg.kind === 'Brings') {
+      const { report: report2 } = msg
+      forgetDeadlines(x, report2.seen)
       break matched
     }
     if (msg.kind === 'Fenced') {
@@ -745,7 +750,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from:
     if (msg.kind === 'AwaitsReset') {
       const { ring: ring2, node: node2, time } = msg
       if (x.asked(18, same(ring2, state.installed))) {
-        x.arm(wait(node2), delay(time, '258:69'))
+        x.arm(wait(node2), delay(time, '259:69'))
         break matched
       }
     }
@@ -754,10 +759,10 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from:
       if (x.asked(19, same(ring3, state.installed) && has(keysOf(state.waiting), node3))) {
         state.waiting = x.wrote(
           20,
-          put(state.waiting, node3, without(valueAt(state.waiting, node3, '260:26'), setOf<NodeId>([from2]))),
+          put(state.waiting, node3, without(valueAt(state.waiting, node3, '261:26'), setOf<NodeId>([from2]))),
         )
         // another member may have left this ring, and renewed the lease
-        if (!x.asked(21, size(valueAt(state.waiting, node3, '261:14')) === 0)) return x.refuse(21)
+        if (!x.asked(21, size(valueAt(state.waiting, node3, '262:14')) === 0)) return x.refuse(21)
         state.waiting = x.wrote(22, dropKeys(state.waiting, setOf<NodeId>([node3])))
         x.emit(ResetOver$({ kind: 'ResetOver', node: node3, done: true }))
         break matched
@@ -788,6 +793,11 @@ function recount(x: WatchdogWitnessWork): void {
   x.emit(SelfFencing$({ kind: 'SelfFencing', nodes: now }))
 }
 
+function forgetDeadlines(x: WatchdogWitnessWork, seen: SortedMap<NodeId, number>): void {
+  const { state } = x
+  state.deadlines = x.wrote(2, keepPairs(state.deadlines, (n, d) => d.seq >= (get(seen, n) ?? 0)))
+}
+
 const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
   fields: [],
   defaults: {},
@@ -797,27 +807,27 @@ const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
 const sitesOfWatchdogWitness: readonly Site[] = [
   /* 0 */ { kind: 'when', file, line: 234, column: 10, text: 'now != covered', reason: 'the value is unchanged' },
   /* 1 */ { kind: 'assign', file, line: 235, column: 5, text: 'covered := now', field: 'covered' },
-  /* 2 */ { kind: 'assign', file, line: 209, column: 30, text: 'rules := watchdogSettingsOf(cluster)', field: 'rules' },
-  /* 3 */ { kind: 'assign', file, line: 211, column: 5, text: 'rules := watchdogSettingsOf(cluster)', field: 'rules' },
-  /* 4 */ { kind: 'assign', file, line: 216, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 5 */ { kind: 'assign', file, line: 217, column: 5, text: 'witnesses := members', field: 'witnesses' },
-  /* 6 */ { kind: 'assign', file, line: 218, column: 5, text: 'decisive := false', field: 'decisive' },
-  /* 7 */ { kind: 'assign', file, line: 219, column: 5, text: 'waiting := {}', field: 'waiting' },
-  /* 8 */ { kind: 'assign', file, line: 223, column: 5, text: 'decisive := quorate', field: 'decisive' },
-  /* 9 */ { kind: 'assign', file, line: 225, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
-  /* 10 */ { kind: 'when', file, line: 240, column: 10, text: 'node != self', reason: 'the target is this node' },
-  /* 11 */ { kind: 'assign', file, line: 241, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
-  /* 12 */ { kind: 'where', file, line: 248, column: 39, text: 'ring == installed' },
-  /* 13 */ { kind: 'assign', file, line: 250, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
-  /* 14 */ { kind: 'assign', file, line: 251, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
-  /* 15 */ { kind: 'assign', file, line: 256, column: 33, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
-  /* 16 */ { kind: 'where', file, line: 257, column: 35, text: 'done' },
-  /* 17 */ { kind: 'assign', file, line: 257, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
-  /* 18 */ { kind: 'where', file, line: 258, column: 48, text: 'ring == installed' },
-  /* 19 */ { kind: 'where', file, line: 259, column: 39, text: 'ring == installed and node in keys(waiting)' },
-  /* 20 */ { kind: 'assign', file, line: 260, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
-  /* 21 */ { kind: 'when', file, line: 261, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
-  /* 22 */ { kind: 'assign', file, line: 262, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
+  /* 2 */ { kind: 'assign', file, line: 271, column: 5, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(seen, n) ?? 0 }', field: 'deadlines' },
+  /* 3 */ { kind: 'assign', file, line: 209, column: 30, text: 'rules := watchdogSettingsOf(cluster)', field: 'rules' },
+  /* 4 */ { kind: 'assign', file, line: 211, column: 5, text: 'rules := watchdogSettingsOf(cluster)', field: 'rules' },
+  /* 5 */ { kind: 'assign', file, line: 216, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 6 */ { kind: 'assign', file, line: 217, column: 5, text: 'witnesses := members', field: 'witnesses' },
+  /* 7 */ { kind: 'assign', file, line: 218, column: 5, text: 'decisive := false', field: 'decisive' },
+  /* 8 */ { kind: 'assign', file, line: 219, column: 5, text: 'waiting := {}', field: 'waiting' },
+  /* 9 */ { kind: 'assign', file, line: 223, column: 5, text: 'decisive := quorate', field: 'decisive' },
+  /* 10 */ { kind: 'assign', file, line: 225, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
+  /* 11 */ { kind: 'when', file, line: 240, column: 10, text: 'node != self', reason: 'the target is this node' },
+  /* 12 */ { kind: 'assign', file, line: 241, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
+  /* 13 */ { kind: 'where', file, line: 248, column: 39, text: 'ring == installed' },
+  /* 14 */ { kind: 'assign', file, line: 250, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
+  /* 15 */ { kind: 'assign', file, line: 251, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
+  /* 16 */ { kind: 'where', file, line: 258, column: 35, text: 'done' },
+  /* 17 */ { kind: 'assign', file, line: 258, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
+  /* 18 */ { kind: 'where', file, line: 259, column: 48, text: 'ring == installed' },
+  /* 19 */ { kind: 'where', file, line: 260, column: 39, text: 'ring == installed and node in keys(waiting)' },
+  /* 20 */ { kind: 'assign', file, line: 261, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
+  /* 21 */ { kind: 'when', file, line: 262, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
+  /* 22 */ { kind: 'assign', file, line: 263, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
 ]
 
 const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {

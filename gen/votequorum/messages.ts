@@ -101,6 +101,20 @@ export type QuorumChanged = Rec & {
 }
 
 /**
+ * The votes of a ring. `total` includes those of a quorum device. Half of the `expected` votes suffice if they include the `favoured` node.
+ */
+export type Tally = Rec & {
+  readonly votes: SortedMap<NodeId, number>
+  readonly total: number
+  readonly quorum: number
+  readonly expected: number
+  readonly favoured: NodeId | null
+}
+
+/** It precedes each `QuorumChanged`, and also follows each recount between two synchronisations. */
+export type VotesCounted = Rec & { readonly kind: 'VotesCounted'; readonly tally: Tally }
+
+/**
  * The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
  * synchronisation it still describes the previous ring.
  */
@@ -327,6 +341,26 @@ export const QuorumChangedShape: RecordShape = {
   ],
 }
 
+export const TallyShape: RecordShape = {
+  kind: 'record',
+  name: 'Tally',
+  tag: false,
+  fields: [
+    { name: 'votes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } } },
+    { name: 'total', shape: { kind: 'int' } },
+    { name: 'quorum', shape: { kind: 'int' } },
+    { name: 'expected', shape: { kind: 'int' } },
+    { name: 'favoured', shape: { kind: 'option', of: { kind: 'node' } } },
+  ],
+}
+
+export const VotesCountedShape: RecordShape = {
+  kind: 'record',
+  name: 'VotesCounted',
+  tag: true,
+  fields: [{ name: 'tally', shape: TallyShape }],
+}
+
 export const QuorumReportedShape: RecordShape = {
   kind: 'record',
   name: 'QuorumReported',
@@ -488,7 +522,7 @@ export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
 )
 
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
-  return sum(votes.values, '92:48')
+  return sum(votes.values, '96:48')
 }
 
 export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
@@ -500,7 +534,7 @@ export function membersOf(known: SortedMap<NodeId, NodeRecord>): SortedMap<NodeI
 }
 
 export function votesOf(known: SortedMap<NodeId, NodeRecord>): number {
-  return sum(membersOf(known).values.map(s => s.votes), '96:49')
+  return sum(membersOf(known).values.map(s => s.votes), '100:49')
 }
 
 /**
@@ -511,7 +545,7 @@ export function votesOfDevice(s: Settings_): number | null {
   if (d === null) return 0
   const v = d.votes
   if (v !== null) return v
-  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '103:81')) : null
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '107:81')) : null
 }
 
 /**
@@ -521,7 +555,7 @@ export function expectedOf(s: Settings_): number {
   return s.expectedVotes ??
     int(
       nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
-      '110:8',
+      '114:8',
     )
 }
 
@@ -529,7 +563,7 @@ export function expectedOf(s: Settings_): number {
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '123:20') >= 2)
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '127:20') >= 2)
 }
 
 // The serialised names, for programs that import them.

@@ -118,12 +118,15 @@ import {
   ShutDownShape,
   type Speaking,
   SpeakingShape,
+  type Tally,
   type TieBreaker,
   TieBreakerShape,
   type UnregisterDevice,
   UnregisterDeviceShape,
   type VoteCount,
   VoteCountShape,
+  type VotesCounted,
+  VotesCountedShape,
   type VotesReported,
   VotesReportedShape,
   deviceFits,
@@ -184,6 +187,7 @@ const DeviceRename$ = maker<Payload>('kind', 'old', 'new')
 const VotesReported$ = maker<VotesReported>('kind', 'votes', 'nodes', 'undecided')
 const NoInfo$ = maker<NoInfo>('kind', 'node')
 const ExpectedVotesChanged$ = maker<ExpectedVotesChanged>('kind', 'expected')
+const VotesCounted$ = maker<VotesCounted>('kind', 'tally')
 const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
 const QuorumReported$ = maker<QuorumReported>('kind', 'verdict')
 const NodeListChanged$ = maker<NodeListChanged>('kind', 'ring', 'members')
@@ -212,6 +216,7 @@ const Info$ = maker<Info>(
 )
 const Settings$ = maker<Settings_>('votes', 'expectedVotes', 'twoNode', 'device')
 const Off$ = maker<TieBreaker>('kind')
+const Tally$ = maker<Tally>('votes', 'total', 'quorum', 'expected', 'favoured')
 const VoteCount$ = maker<VoteCount>('total', 'quorum', 'expected', 'highestExpected')
 
 const Flag$DeviceAlive$DeviceCastsVote = setOf<Flag>(['DeviceAlive', 'DeviceCastsVote'])
@@ -398,32 +403,32 @@ function react(name: string): Reaction<VotequorumWork> {
 
 function onStart(x: VotequorumWork): void {
   const { config, self, state } = x
-  if (x.asked(66, config.promises === 'Corosync31')) {
-    state.barrier = x.wrote(67, 0)
+  if (x.asked(67, config.promises === 'Corosync31')) {
+    state.barrier = x.wrote(68, 0)
   }
   state.known = x.wrote(
-    68,
+    69,
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '288:5'), { expected: trackedExpected(x, givenOfVotequorum(x)) }),
+      alter(valueAt(state.known, self, '307:5'), { expected: trackedExpected(x, givenOfVotequorum(x)) }),
     ),
   )
-  state.floor = x.wrote(69, mine(x).expected)
+  state.floor = x.wrote(70, mine(x).expected)
   recount(x, false, false)
 }
 
 /** A ring is installed. The nodes that left no longer count, and the members exchange `NodeInfo`. */
 function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
   const { config, state } = x
-  if (x.asked(70, !state.syncing)) {
+  if (x.asked(71, !state.syncing)) {
     saveLastQuorum(x)
   }
-  state.syncing = x.wrote(71, true)
-  state.heard = x.wrote(72, emptySet<NodeId>())
+  state.syncing = x.wrote(72, true)
+  state.heard = x.wrote(73, emptySet<NodeId>())
   const gone = without(state.current, view)
   state.departed = x.wrote(
-    73,
+    74,
     merge(
       state.departed,
       mapOf<NodeId, NodeRecord>(
@@ -434,48 +439,48 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
     ),
   )
   state.known = x.wrote(
-    74,
+    75,
     mapOf<NodeId, NodeRecord>(
       pairs(state.known).filter(([n2, s2]) => !has(gone, n2) || has(s2.flags, 'Leaving')).map(
         ([n2, s2]) => [n2, has(gone, n2) ? alter(s2, { member: false }) : s2] as const
       ),
     ),
   )
-  if (x.asked(75, size(view) > 1)) {
+  if (x.asked(76, size(view) > 1)) {
     setFlag(x, 'First', false)
   }
   const lostMembers = size(view) >= state.quorum && size(gone) !== 0
   const breaksTies = config.tieBreaker.kind !== 'Off' && tieBreaker(x).kind !== 'Off'
   const holdsTieBreaker = breaksTies && size(view) <= state.quorum && isMember(x, state.lowest)
-  if (x.asked(76, state.standing && (lostMembers || holdsTieBreaker))) {
+  if (x.asked(77, state.standing && (lostMembers || holdsTieBreaker))) {
     x.arm(shrink, config.window)
   }
-  state.previous = x.wrote(77, state.current)
-  state.current = x.wrote(78, view)
-  state.ring = x.wrote(79, installed)
-  state.awaited = x.wrote(80, false)
+  state.previous = x.wrote(78, state.current)
+  state.current = x.wrote(79, view)
+  state.ring = x.wrote(80, installed)
+  state.awaited = x.wrote(81, false)
   report(x)
-  if (x.asked(81, registered(x) && has(mine(x).flags, 'DeviceAlive'))) {
+  if (x.asked(82, registered(x) && has(mine(x).flags, 'DeviceAlive'))) {
     awaitDevice(x)
   }
-  if (x.asked(82, config.speaking === 'AtOnce')) {
+  if (x.asked(83, config.speaking === 'AtOnce')) {
     sendSyncMessages(x)
   }
 }
 
 function onSyncTurn(x: VotequorumWork): void {
   const { config } = x
-  if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // this node does not wait for Speak
+  if (!x.asked(84, config.speaking === 'InTurn')) return x.refuse(84) // this node does not wait for Speak
   sendSyncMessages(x)
 }
 
 function onTurn(x: VotequorumWork, { service }: Turn): void {
-  if (!x.asked(84, synchronised(x) && service === 5)) return x.refuse(84) // another service has its turn
+  if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service has its turn
   sendSyncMessages(x)
 }
 
 function onActivate(x: VotequorumWork, { service }: Activate): void {
-  if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service had its turn
+  if (!x.asked(86, synchronised(x) && service === 5)) return x.refuse(86) // another service had its turn
   activate(x)
 }
 
@@ -486,10 +491,10 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
     if (about === null) {
       receiveDeviceInfo(x, peer, votes)
     } else {
-      if (!x.asked(86, about === peer)) return x.refuse(86) // the message describes another node than its sender
+      if (!x.asked(87, about === peer)) return x.refuse(87) // the message describes another node than its sender
       receiveNodeInfo(x, peer, votes, expected, flags)
-      if (x.asked(87, !synchronised(x))) {
-        state.heard = x.wrote(88, union(state.heard, setOf<NodeId>([peer])))
+      if (x.asked(88, !synchronised(x))) {
+        state.heard = x.wrote(89, union(state.heard, setOf<NodeId>([peer])))
       }
       activateWhenComplete(x)
     }
@@ -498,15 +503,15 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
     reconfigure(x, about2, change)
   } else if (payload.kind === 'DeviceRegistration') {
     const { name: name2, registers } = payload
-    if (x.asked(89, registers)) {
+    if (x.asked(90, registers)) {
       receiveRegistration(x, peer, name2)
     } else {
       forgetName(x)
     }
   } else if (payload.kind === 'DeviceRename') {
     const { old, new: new2 } = payload
-    if (x.asked(90, state.deviceName === old && new2 !== '')) {
-      state.deviceName = x.wrote(91, new2)
+    if (x.asked(91, state.deviceName === old && new2 !== '')) {
+      state.deviceName = x.wrote(92, new2)
     }
   } else {
     x.ignore('of another service')
@@ -521,7 +526,7 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
   const { self, state } = x
   const fits = expected > 0 && expected >= total(x) && (!state.quorate || majority(x, expected, true) <= total(x))
   x.emit(Answered$({ kind: 'Answered', request: 'SetExpected', answer: fits ? 'Ok' : 'InvalidParameter' }))
-  if (!x.asked(92, fits)) return x.refuse(92) // too few, or too many for a quorate cluster
+  if (!x.asked(93, fits)) return x.refuse(93) // too few, or too many for a quorate cluster
   setExpected(x, expected)
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -536,19 +541,19 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
 /** The request is refused if the new votes would put quorum out of reach. (spec/votequorum/reconfiguration.mu) */
 function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
   const { state } = x
-  if (x.asked(93, !isKnown(x, node))) {
+  if (x.asked(94, !isKnown(x, node))) {
     x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: 'NameNotFound' }))
   }
-  if (!x.asked(94, isKnown(x, node))) return x.refuse(94) // no such node was ever a member
+  if (!x.asked(95, isKnown(x, node))) return x.refuse(95) // no such node was ever a member
   const before2 = (get(state.known, node) ??
     valueAt(state.departed, node, 'spec/votequorum/reconfiguration.mu:52:39')).votes
   setVotes(x, node, votes)
   const fits = keepsQuorumInReach(x, votes)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
-  if (x.asked(95, !fits)) {
+  if (x.asked(96, !fits)) {
     setVotes(x, node, before2)
   }
-  if (!x.asked(96, fits)) return x.refuse(96) // the votes would put quorum out of reach
+  if (!x.asked(97, fits)) return x.refuse(97) // the votes would put quorum out of reach
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Reconfigure$({ kind: 'Reconfigure', about: node, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
@@ -559,13 +564,13 @@ function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void 
 function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   const { state } = x
   const before2 = state.deviceVotes
-  state.deviceVotes = x.wrote(97, votes)
+  state.deviceVotes = x.wrote(98, votes)
   const fits = keepsQuorumInReach(x, votes)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
-  if (x.asked(98, !fits)) {
-    state.deviceVotes = x.wrote(99, before2)
+  if (x.asked(99, !fits)) {
+    state.deviceVotes = x.wrote(100, before2)
   }
-  if (!x.asked(100, fits)) return x.refuse(100) // the votes would put quorum out of reach
+  if (!x.asked(101, fits)) return x.refuse(101) // the votes would put quorum out of reach
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Reconfigure$({ kind: 'Reconfigure', about: null, change: NodeVotes$({ kind: 'NodeVotes', votes }) }),
@@ -575,7 +580,7 @@ function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
 /** spec/votequorum/reconfiguration.mu */
 function onCancelWaitForAll(x: VotequorumWork): void {
   const { config, self } = x
-  if (x.asked(101, config.promises === 'Corosync31')) {
+  if (x.asked(102, config.promises === 'Corosync31')) {
     applySettings(x)
   }
   x.emit(Multicast$({
@@ -598,15 +603,15 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
     (new2.expectedVotes !== null || size(new2.votes) !== 0) &&
     (!state.standing || canBreakTies(x, new2.votes, new2.twoNode))
   x.emit(Answered$({ kind: 'Answered', request: 'ReadConfig', answer: usable ? 'Ok' : 'InvalidParameter' }))
-  if (x.asked(102, succeeded && !usable)) {
+  if (x.asked(103, succeeded && !usable)) {
     sendNodeInfo(x)
     sendDeviceInfo(x)
   }
-  if (!x.asked(103, usable)) return x.refuse(103) // the previous configuration stays in effect
+  if (!x.asked(104, usable)) return x.refuse(104) // the previous configuration stays in effect
   const pairs2 = new2.twoNode && !(new2.device !== null && registered(x))
-  state.settings = x.wrote(104, alter(new2, { twoNode: pairs2 }))
+  state.settings = x.wrote(105, alter(new2, { twoNode: pairs2 }))
   state.operable = x.wrote(
-    105,
+    106,
     new2.device === null ||
       !(pairs2 || state.standing || config.allowDownscale) && tieBreaker(x).kind === 'Off' && deviceFits(new2),
   )
@@ -619,7 +624,7 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
  */
 function onShutDown(x: VotequorumWork): void {
   const { config } = x
-  if (x.asked(106, config.allowDownscale)) {
+  if (x.asked(107, config.allowDownscale)) {
     setFlag(x, 'Leaving', true)
     sendNodeInfo(x)
   } else {
@@ -630,7 +635,7 @@ function onShutDown(x: VotequorumWork): void {
 /** last_man_standing_window has expired. The expected votes fall to the number of members. */
 function onShrink(x: VotequorumWork): void {
   const { state } = x
-  if (!x.asked(107, state.quorate)) return x.refuse(107) // only a quorate partition lowers its expectations
+  if (!x.asked(108, state.quorate)) return x.refuse(108) // only a quorate partition lowers its expectations
   recount(x, true, true)
 }
 
@@ -644,8 +649,8 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
         : registered(x)
             ? state.deviceName === name2 ? 'Ok' : 'Exists'
             : state.registering !== null ? 'TryAgain' : 'Ok') as Answer
-  if (x.asked(108, answer === 'Ok' && !registered(x))) {
-    state.registering = x.wrote(109, name2)
+  if (x.asked(109, answer === 'Ok' && !registered(x))) {
+    state.registering = x.wrote(110, name2)
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: DeviceRegistration$({ kind: 'DeviceRegistration', name: name2, registers: true }),
@@ -662,10 +667,10 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
     ? 'NotExist'
     : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok') as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Unregister', answer }))
-  if (!x.asked(110, answer === 'Ok')) return x.refuse(110) // there is no such device
+  if (!x.asked(111, answer === 'Ok')) return x.refuse(111) // there is no such device
   x.cancel(poll)
   state.known = x.wrote(
-    111,
+    112,
     put(
       state.known,
       self,
@@ -689,7 +694,7 @@ function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): vo
     ? 'NotExist'
     : state.deviceName !== old || new2 === '' ? 'InvalidParameter' : 'Ok') as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Rename', answer }))
-  if (!x.asked(112, answer === 'Ok')) return x.refuse(112) // there is no such device
+  if (!x.asked(113, answer === 'Ok')) return x.refuse(113) // there is no such device
   x.emit(Multicast$({ kind: 'Multicast', payload: DeviceRename$({ kind: 'DeviceRename', old, new: new2 }) }))
 }
 
@@ -703,12 +708,12 @@ function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs 
     ? 'WrongRing'
     : refusal(x, name2)) as Answer
   x.emit(Answered$({ kind: 'Answered', request: 'Poll', answer }))
-  if (!x.asked(113, answer === 'Ok')) return x.refuse(113) // the poll is refused
-  state.polledOn = x.wrote(114, theirs)
+  if (!x.asked(114, answer === 'Ok')) return x.refuse(114) // the poll is refused
+  state.polledOn = x.wrote(115, theirs)
   const old = mine(x).flags
   setFlag(x, 'DeviceAlive', true)
   setFlag(x, 'DeviceCastsVote', castsVote)
-  if (x.asked(115, !same(mine(x).flags, old))) {
+  if (x.asked(116, !same(mine(x).flags, old))) {
     sendNodeInfo(x)
   }
   expectPoll(x, given(state.settings.device, it => it === null ? 10000 : it.timeout))
@@ -720,21 +725,21 @@ function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterW
   const { state } = x
   const answer = refusal(x, name2)
   x.emit(Answered$({ kind: 'Answered', request: 'AllowMasterWins', answer }))
-  if (!x.asked(116, answer === 'Ok')) return x.refuse(116) // there is no such device
+  if (!x.asked(117, answer === 'Ok')) return x.refuse(117) // there is no such device
   const old = mine(x).flags
   setFlag(x, 'DeviceMasterWins', allowed)
-  if (x.asked(117, !same(mine(x).flags, old))) {
+  if (x.asked(118, !same(mine(x).flags, old))) {
     sendNodeInfo(x)
   }
-  state.masterWins = x.wrote(118, allowed)
+  state.masterWins = x.wrote(119, allowed)
 }
 
 /** The device did not poll in time, so its vote no longer counts. (spec/votequorum/device.mu) */
 function onPoll(x: VotequorumWork): void {
   const { self, state } = x
-  if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // the device is not alive
+  if (!x.asked(120, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(120) // the device is not alive
   state.known = x.wrote(
-    120,
+    121,
     put(
       state.known,
       self,
@@ -766,7 +771,7 @@ function onGetQuorum(x: VotequorumWork): void {
 function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
   const { self, state } = x
   const node = about ?? self
-  if (x.asked(121, isKnown(x, node))) {
+  if (x.asked(122, isKnown(x, node))) {
     reportInfo(x, node, get(state.known, node) ?? valueAt(state.departed, node, 'spec/votequorum/status.mu:19:44'))
   } else {
     x.emit(NoInfo$({ kind: 'NoInfo', node }))
@@ -822,23 +827,25 @@ function updateQuorum(x: VotequorumWork): void {
   }
   if (x.asked(14, changed && !state.syncing)) {
     announce(x)
+  } else if (x.asked(15, !state.syncing)) {
+    x.emit(VotesCounted$({ kind: 'VotesCounted', tally: tally(x) }))
   }
 }
 
 function setWaiting(x: VotequorumWork, still: boolean): void {
   const { state } = x
-  state.waiting = x.wrote(15, still)
+  state.waiting = x.wrote(16, still)
   setFlag(x, 'WaitingForAll', still)
 }
 
 function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   const { self, state } = x
   state.known = x.wrote(
-    16,
+    17,
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '259:5'), {
+      alter(valueAt(state.known, self, '263:5'), {
         flags: on ? union(mine(x).flags, setOf<Flag>([flag])) : without(mine(x).flags, setOf<Flag>([flag])),
       }),
     ),
@@ -847,6 +854,7 @@ function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
 
 function announce(x: VotequorumWork): void {
   const { state } = x
+  x.emit(VotesCounted$({ kind: 'VotesCounted', tally: tally(x) }))
   x.emit(QuorumChanged$({
     kind: 'QuorumChanged',
     quorate: state.quorate,
@@ -861,7 +869,7 @@ function announce(x: VotequorumWork): void {
 function report(x: VotequorumWork): void {
   const { state } = x
   const isQuorate = state.quorate && size(state.current) !== 0
-  if (x.asked(17, state.syncing)) {
+  if (x.asked(18, state.syncing)) {
     x.emit(QuorumReported$({ kind: 'QuorumReported', verdict: state.concluded }))
   } else {
     x.emit(QuorumReported$({
@@ -874,8 +882,8 @@ function report(x: VotequorumWork): void {
 function saveLastQuorum(x: VotequorumWork): void {
   const { state } = x
   const isQuorate = state.quorate && size(state.current) !== 0
-  state.concluded = x.wrote(18, RingQuorum$({ ring: state.ring, members: state.current, quorate: isQuorate }))
-  state.concludedVotes = x.wrote(19, voteCount(x))
+  state.concluded = x.wrote(19, RingQuorum$({ ring: state.ring, members: state.current, quorate: isQuorate }))
+  state.concludedVotes = x.wrote(20, voteCount(x))
 }
 
 function sendSyncMessages(x: VotequorumWork): void {
@@ -910,7 +918,7 @@ function sendNodeInfo(x: VotequorumWork): void {
 
 function sendDeviceInfo(x: VotequorumWork): void {
   const { state } = x
-  if (x.asked(20, state.settings.device !== null || state.deviceVotes > 0)) {
+  if (x.asked(21, state.settings.device !== null || state.deviceVotes > 0)) {
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: NodeInfo$({
@@ -927,19 +935,19 @@ function sendDeviceInfo(x: VotequorumWork): void {
 function activate(x: VotequorumWork): void {
   const { self, state } = x
   recount(x, false, false)
-  state.syncing = x.wrote(21, false)
+  state.syncing = x.wrote(22, false)
   state.concluded = x.wrote(
-    22,
+    23,
     RingQuorum$({ ring: Ring$({ rep: self, seq: 0 }), members: emptySet<NodeId>(), quorate: false }),
   )
-  state.concludedVotes = x.wrote(23, null)
+  state.concludedVotes = x.wrote(24, null)
   announce(x)
 }
 
 /** Without `Sync`, a ring is activated when the `NodeInfo` of every member has been delivered. */
 function activateWhenComplete(x: VotequorumWork): void {
   const { state } = x
-  if (x.asked(24, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
+  if (x.asked(25, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
     activate(x)
   }
 }
@@ -956,24 +964,24 @@ function receiveNodeInfo(
   const old = get(state.known, peer)
   const leaves = has(flags, 'Leaving')
   const adopts = !state.quorate && has(flags, 'Quorate')
-  if (x.asked(25, adopts)) {
-    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '396:17'), { expected })))
+  if (x.asked(26, adopts)) {
+    state.known = x.wrote(27, put(state.known, self, alter(valueAt(state.known, self, '415:17'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
-  state.known = x.wrote(27, put(state.known, peer, NodeRecord$({ votes, expected: theirs, flags, member: !leaves })))
-  state.departed = x.wrote(28, dropKeys(state.departed, setOf<NodeId>([peer])))
-  if (x.asked(29, votes > 1)) {
-    state.standing = x.wrote(30, false)
+  state.known = x.wrote(28, put(state.known, peer, NodeRecord$({ votes, expected: theirs, flags, member: !leaves })))
+  state.departed = x.wrote(29, dropKeys(state.departed, setOf<NodeId>([peer])))
+  if (x.asked(30, votes > 1)) {
+    state.standing = x.wrote(31, false)
     x.cancel(shrink)
   }
-  if (x.asked(31, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
+  if (x.asked(32, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
     recount(x, adopts || leaves, leaves)
   }
-  const peerFlags = valueAt(state.known, peer, '407:21').flags
-  if (x.asked(32, waits(x) && has(peerFlags, 'Quorate') && !has(peerFlags, 'WaitingForAll'))) {
+  const peerFlags = valueAt(state.known, peer, '426:21').flags
+  if (x.asked(33, waits(x) && has(peerFlags, 'Quorate') && !has(peerFlags, 'WaitingForAll'))) {
     setWaiting(x, false)
   }
-  if (x.asked(33, peer === self && leaves)) {
+  if (x.asked(34, peer === self && leaves)) {
     x.emit(Leave$({ kind: 'Leave' }))
   }
 }
@@ -981,11 +989,11 @@ function receiveNodeInfo(
 /** Records the device's votes. They only rise, unless an inquorate node adopts the value of a quorate one. */
 function receiveDeviceInfo(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
-  if (!x.asked(34, has(keysOf(state.known), peer))) return // the node is unknown
-  const adopts = !state.quorate && has(valueAt(state.known, peer, '415:45').flags, 'Quorate')
+  if (!x.asked(35, has(keysOf(state.known), peer))) return // the node is unknown
+  const adopts = !state.quorate && has(valueAt(state.known, peer, '434:45').flags, 'Quorate')
   const now: number = adopts ? votes : Math.max(state.deviceVotes, votes)
-  if (!x.asked(35, now !== state.deviceVotes)) return // nothing new
-  state.deviceVotes = x.wrote(36, now)
+  if (!x.asked(36, now !== state.deviceVotes)) return // nothing new
+  state.deviceVotes = x.wrote(37, now)
   recount(x, false, false)
 }
 
@@ -997,14 +1005,14 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   const { self, state } = x
   if (change.kind === 'ExpectedVotes') {
     const { votes } = change
-    if (x.asked(37, votes > 0)) {
+    if (x.asked(38, votes > 0)) {
       setExpected(x, votes)
     }
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: mine(x).expected }))
-    state.floor = x.wrote(38, votes)
-    if (x.asked(39, tracks(x))) {
+    state.floor = x.wrote(39, votes)
+    if (x.asked(40, tracks(x))) {
       state.known = x.wrote(
-        40,
+        41,
         put(
           state.known,
           self,
@@ -1018,9 +1026,9 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   } else if (change.kind === 'NodeVotes') {
     const { votes: votes2 } = change
     if (about === null) {
-      state.deviceVotes = x.wrote(41, votes2)
+      state.deviceVotes = x.wrote(42, votes2)
     } else {
-      if (!x.asked(42, isKnown(x, about))) return // the node is unknown
+      if (!x.asked(43, isKnown(x, about))) return // the node is unknown
       setVotes(x, about, votes2)
     }
     recount(x, true, false)
@@ -1033,14 +1041,14 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
 /** spec/votequorum/reconfiguration.mu */
 function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
   const { state } = x
-  if (x.asked(43, has(keysOf(state.known), node))) {
+  if (x.asked(44, has(keysOf(state.known), node))) {
     state.known = x.wrote(
-      44,
+      45,
       put(state.known, node, alter(valueAt(state.known, node, 'spec/votequorum/reconfiguration.mu:81:30'), { votes })),
     )
   } else {
     state.departed = x.wrote(
-      45,
+      46,
       put(
         state.departed,
         node,
@@ -1058,21 +1066,21 @@ function applySettings(x: VotequorumWork): void {
   const { self, state } = x
   const old = mine(x)
   state.known = x.wrote(
-    46,
+    47,
     put(
       state.known,
       self,
       alter(old, { votes: ownVotes(x, state.settings.votes), expected: trackedExpected(x, state.settings) }),
     ),
   )
-  state.floor = x.wrote(47, mine(x).expected)
-  state.deviceVotes = x.wrote(48, votesOfDevice(state.settings) ?? state.deviceVotes)
-  if (x.asked(49, !waits(x))) {
+  state.floor = x.wrote(48, mine(x).expected)
+  state.deviceVotes = x.wrote(49, votesOfDevice(state.settings) ?? state.deviceVotes)
+  if (x.asked(50, !waits(x))) {
     setWaiting(x, false)
   }
   sendNodeInfo(x)
   sendDeviceInfo(x)
-  if (x.asked(50, mine(x).votes !== old.votes)) {
+  if (x.asked(51, mine(x).votes !== old.votes)) {
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: Reconfigure$({
@@ -1082,7 +1090,7 @@ function applySettings(x: VotequorumWork): void {
       }),
     }))
   }
-  if (x.asked(51, mine(x).expected !== old.expected)) {
+  if (x.asked(52, mine(x).expected !== old.expected)) {
     x.emit(Multicast$({
       kind: 'Multicast',
       payload: Reconfigure$({
@@ -1100,9 +1108,9 @@ function applySettings(x: VotequorumWork): void {
  */
 function awaitDevice(x: VotequorumWork): void {
   const { state } = x
-  state.awaited = x.wrote(52, true)
+  state.awaited = x.wrote(53, true)
   expectPoll(x, given(state.settings.device, it => it === null ? 30000 : it.syncTimeout))
-  if (x.asked(53, synchronised(x))) {
+  if (x.asked(54, synchronised(x))) {
     x.emit(Hold$({ kind: 'Hold', service: 5 }))
   }
 }
@@ -1110,9 +1118,9 @@ function awaitDevice(x: VotequorumWork): void {
 /** spec/votequorum/device.mu */
 function endDeviceWait(x: VotequorumWork): void {
   const { state } = x
-  if (!x.asked(54, state.awaited)) return // nothing waits for the device
-  state.awaited = x.wrote(55, false)
-  if (x.asked(56, synchronised(x))) {
+  if (!x.asked(55, state.awaited)) return // nothing waits for the device
+  state.awaited = x.wrote(56, false)
+  if (x.asked(57, synchronised(x))) {
     x.emit(Release$({ kind: 'Release', service: 5 }))
   }
   activateWhenComplete(x)
@@ -1121,13 +1129,13 @@ function endDeviceWait(x: VotequorumWork): void {
 /** spec/votequorum/device.mu */
 function receiveRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
   const { self, state } = x
-  if (!x.asked(57, name2 !== '')) return // the device has no name
+  if (!x.asked(58, name2 !== '')) return // the device has no name
   // this is the node's own repetition for a new ring
-  if (!x.asked(58, peer !== self || state.registering !== null)) return
-  state.deviceName = x.wrote(59, state.deviceName ?? name2)
-  if (!x.asked(60, peer === self)) return // another node registered the device
-  state.registering = x.wrote(61, null)
-  if (x.asked(62, state.deviceName === name2)) {
+  if (!x.asked(59, peer !== self || state.registering !== null)) return
+  state.deviceName = x.wrote(60, state.deviceName ?? name2)
+  if (!x.asked(61, peer === self)) return // another node registered the device
+  state.registering = x.wrote(62, null)
+  if (x.asked(63, state.deviceName === name2)) {
     setFlag(x, 'DeviceRegistered', true)
     sendDeviceInfo(x)
     sendNodeInfo(x)
@@ -1140,15 +1148,15 @@ function receiveRegistration(x: VotequorumWork, peer: NodeId, name2: string): vo
 /** spec/votequorum/device.mu */
 function forgetName(x: VotequorumWork): void {
   const { state } = x
-  if (x.asked(63, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
-    state.deviceName = x.wrote(64, null)
+  if (x.asked(64, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
+    state.deviceName = x.wrote(65, null)
   }
 }
 
 /** spec/votequorum/device.mu */
 function expectPoll(x: VotequorumWork, within2: number): void {
   const { config } = x
-  if (x.asked(65, !config.steadyDevice)) {
+  if (x.asked(66, !config.steadyDevice)) {
     x.arm(poll, delay(within2, 'spec/votequorum/device.mu:110:34'))
   }
 }
@@ -1331,6 +1339,27 @@ function masterHere(x: VotequorumReading): boolean {
     members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
 }
 
+function tally(x: VotequorumReading): Tally {
+  const { state } = x
+  return Tally$({
+    votes: mapValues(members(x), s => s.votes),
+    total: total(x),
+    quorum: state.quorum,
+    expected: highestExpected(x),
+    favoured: given(
+      tieBreaker(x),
+      it =>
+        it.kind === 'Off'
+          ? null
+          : it.kind === 'Lowest'
+              ? state.lowest
+              : it.kind === 'Highest'
+                  ? state.highest
+                  : first(new List<NodeId>(it._1.items.filter(n => has(state.current, n)))),
+    ),
+  })
+}
+
 function voteCount(x: VotequorumReading): VoteCount {
   const { state } = x
   return VoteCount$({
@@ -1475,113 +1504,114 @@ const sites: readonly Site[] = [
   /* 12 */ { kind: 'assign', file, line: 247, column: 5, text: 'quorate := now', field: 'quorate' },
   /* 13 */ { kind: 'if', file, line: 249, column: 8, text: 'waits()' },
   /* 14 */ { kind: 'if', file, line: 250, column: 8, text: 'changed and not syncing' },
-  /* 15 */ { kind: 'assign', file, line: 254, column: 5, text: 'waiting := still', field: 'waiting' },
-  /* 16 */ { kind: 'assign', file, line: 259, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
-  /* 17 */ { kind: 'if', file, line: 269, column: 8, text: 'syncing' },
-  /* 18 */ { kind: 'assign', file, line: 277, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
-  /* 19 */ { kind: 'assign', file, line: 278, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
-  /* 20 */ { kind: 'if', file, line: 350, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
-  /* 21 */ { kind: 'assign', file, line: 357, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 22 */ { kind: 'assign', file, line: 358, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
-  /* 23 */ { kind: 'assign', file, line: 359, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
-  /* 24 */ { kind: 'if', file, line: 364, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
-  /* 25 */ { kind: 'if', file, line: 396, column: 8, text: 'adopts' },
-  /* 26 */ { kind: 'assign', file, line: 396, column: 17, text: 'known[self].expected := expected', field: 'known' },
-  /* 27 */ { kind: 'assign', file, line: 398, column: 5, text: 'known[peer] := NodeRecord(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
-  /* 28 */ { kind: 'assign', file, line: 399, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
-  /* 29 */ { kind: 'if', file, line: 400, column: 8, text: 'votes > 1' },
-  /* 30 */ { kind: 'assign', file, line: 401, column: 7, text: 'lastManActive := false', field: 'standing' },
-  /* 31 */ { kind: 'if', file, line: 404, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
-  /* 32 */ { kind: 'if', file, line: 408, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
-  /* 33 */ { kind: 'if', file, line: 409, column: 8, text: 'peer == self and leaves' },
-  /* 34 */ { kind: 'when', file, line: 414, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
-  /* 35 */ { kind: 'when', file, line: 417, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
-  /* 36 */ { kind: 'assign', file, line: 418, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
-  /* 37 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 12, text: 'votes > 0' },
-  /* 38 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 18, column: 9, text: 'floor := votes', field: 'floor' },
-  /* 39 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 19, column: 12, text: 'tracks()' },
-  /* 40 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 19, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
-  /* 41 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 24, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 42 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 26, column: 18, text: 'isKnown(node)', reason: 'the node is unknown' },
-  /* 43 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 8, text: 'node in keys(known)' },
-  /* 44 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 30, text: 'known[node].votes := votes', field: 'known' },
-  /* 45 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
-  /* 46 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 116, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: trackedExpected(settings) }', field: 'known' },
-  /* 47 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 117, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 48 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 118, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
-  /* 49 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 120, column: 8, text: 'not waits()' },
-  /* 50 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 123, column: 8, text: 'mine().votes != old.votes' },
-  /* 51 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 126, column: 8, text: 'mine().expected != old.expected' },
-  /* 52 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 12, column: 5, text: 'awaited := true', field: 'awaited' },
-  /* 53 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 19, column: 8, text: 'synchronised()' },
-  /* 54 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 23, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
-  /* 55 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 24, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 56 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 25, column: 8, text: 'synchronised()' },
-  /* 57 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 52, column: 10, text: 'name != ""', reason: 'the device has no name' },
-  /* 58 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 53, column: 10, text: 'peer != self or registering is Some(_)', reason: 'this is the node\'s own repetition for a new ring' },
-  /* 59 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 54, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
-  /* 60 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 55, column: 10, text: 'peer == self', reason: 'another node registered the device' },
-  /* 61 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 56, column: 5, text: 'registering := None', field: 'registering' },
-  /* 62 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 57, column: 8, text: 'deviceName == Some(name)' },
-  /* 63 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 79, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
-  /* 64 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 79, column: 60, text: 'deviceName := None', field: 'deviceName' },
-  /* 65 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 110, column: 8, text: 'not config.steadyDevice' },
-  /* 66 */ { kind: 'if', file, line: 287, column: 8, text: 'config.promises is Corosync31' },
-  /* 67 */ { kind: 'assign', file, line: 287, column: 40, text: 'barrier := 0', field: 'barrier' },
-  /* 68 */ { kind: 'assign', file, line: 288, column: 5, text: 'known[self].expected := trackedExpected(given())', field: 'known' },
-  /* 69 */ { kind: 'assign', file, line: 289, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 70 */ { kind: 'if', file, line: 295, column: 8, text: 'not syncing' },
-  /* 71 */ { kind: 'assign', file, line: 296, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 72 */ { kind: 'assign', file, line: 297, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 73 */ { kind: 'assign', file, line: 300, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
-  /* 74 */ { kind: 'assign', file, line: 301, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
-  /* 75 */ { kind: 'if', file, line: 306, column: 8, text: 'size(view) > 1' },
-  /* 76 */ { kind: 'if', file, line: 310, column: 8, text: 'lastManActive and (lostMembers or holdsTieBreaker)' },
-  /* 77 */ { kind: 'assign', file, line: 311, column: 5, text: 'previous := current', field: 'previous' },
-  /* 78 */ { kind: 'assign', file, line: 312, column: 5, text: 'current := view', field: 'current' },
-  /* 79 */ { kind: 'assign', file, line: 313, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 80 */ { kind: 'assign', file, line: 314, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 81 */ { kind: 'if', file, line: 316, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
-  /* 82 */ { kind: 'if', file, line: 317, column: 8, text: 'config.speaking == AtOnce' },
-  /* 83 */ { kind: 'when', file, line: 320, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
-  /* 84 */ { kind: 'when', file, line: 324, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
-  /* 85 */ { kind: 'when', file, line: 328, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
-  /* 86 */ { kind: 'when', file, line: 374, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
-  /* 87 */ { kind: 'if', file, line: 376, column: 14, text: 'not synchronised()' },
-  /* 88 */ { kind: 'assign', file, line: 376, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
-  /* 89 */ { kind: 'if', file, line: 381, column: 49, text: 'registers' },
-  /* 90 */ { kind: 'if', file, line: 386, column: 36, text: 'deviceName == Some(old) and new != ""' },
-  /* 91 */ { kind: 'assign', file, line: 386, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
-  /* 92 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 43, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
-  /* 93 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 50, column: 8, text: 'not isKnown(node)' },
-  /* 94 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 51, column: 10, text: 'isKnown(node)', reason: 'no such node was ever a member' },
-  /* 95 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 56, column: 8, text: 'not fits' },
-  /* 96 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 57, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
-  /* 97 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 63, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 98 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 66, column: 8, text: 'not fits' },
-  /* 99 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 66, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
-  /* 100 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 67, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
-  /* 101 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 86, column: 8, text: 'config.promises is Corosync31' },
-  /* 102 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 98, column: 8, text: 'succeeded and not usable' },
-  /* 103 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 102, column: 10, text: 'usable', reason: 'the previous configuration stays in effect' },
-  /* 104 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 105, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
-  /* 105 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 107, column: 5, text: 'operable := new.device == None or not (pairs or lastManActive or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
-  /* 106 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 133, column: 8, text: 'config.allowDownscale' },
-  /* 107 */ { kind: 'when', file, line: 426, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
-  /* 108 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 43, column: 8, text: 'answer is Ok and not registered()' },
-  /* 109 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 44, column: 7, text: 'registering := Some(name)', field: 'registering' },
-  /* 110 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 70, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 111 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 72, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
-  /* 112 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 86, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 113 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 94, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
-  /* 114 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 95, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
-  /* 115 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 99, column: 8, text: 'mine().flags != old' },
-  /* 116 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 116, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 117 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 119, column: 8, text: 'mine().flags != old' },
-  /* 118 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 120, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
-  /* 119 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 125, column: 10, text: 'DeviceAlive in mine().flags', reason: 'the device is not alive' },
-  /* 120 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 126, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
-  /* 121 */ { kind: 'if', file: 'spec/votequorum/status.mu', line: 18, column: 8, text: 'isKnown(node)' },
+  /* 15 */ { kind: 'if', file, line: 252, column: 15, text: 'not syncing' },
+  /* 16 */ { kind: 'assign', file, line: 258, column: 5, text: 'waiting := still', field: 'waiting' },
+  /* 17 */ { kind: 'assign', file, line: 263, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
+  /* 18 */ { kind: 'if', file, line: 288, column: 8, text: 'syncing' },
+  /* 19 */ { kind: 'assign', file, line: 296, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: isQuorate)', field: 'concluded' },
+  /* 20 */ { kind: 'assign', file, line: 297, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
+  /* 21 */ { kind: 'if', file, line: 369, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 22 */ { kind: 'assign', file, line: 376, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 23 */ { kind: 'assign', file, line: 377, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
+  /* 24 */ { kind: 'assign', file, line: 378, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
+  /* 25 */ { kind: 'if', file, line: 383, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 26 */ { kind: 'if', file, line: 415, column: 8, text: 'adopts' },
+  /* 27 */ { kind: 'assign', file, line: 415, column: 17, text: 'known[self].expected := expected', field: 'known' },
+  /* 28 */ { kind: 'assign', file, line: 417, column: 5, text: 'known[peer] := NodeRecord(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 29 */ { kind: 'assign', file, line: 418, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 30 */ { kind: 'if', file, line: 419, column: 8, text: 'votes > 1' },
+  /* 31 */ { kind: 'assign', file, line: 420, column: 7, text: 'lastManActive := false', field: 'standing' },
+  /* 32 */ { kind: 'if', file, line: 423, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 33 */ { kind: 'if', file, line: 427, column: 8, text: 'waits() and Quorate in peerFlags and WaitingForAll not in peerFlags' },
+  /* 34 */ { kind: 'if', file, line: 428, column: 8, text: 'peer == self and leaves' },
+  /* 35 */ { kind: 'when', file, line: 433, column: 10, text: 'peer in keys(known)', reason: 'the node is unknown' },
+  /* 36 */ { kind: 'when', file, line: 436, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 37 */ { kind: 'assign', file, line: 437, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 38 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 15, column: 12, text: 'votes > 0' },
+  /* 39 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 18, column: 9, text: 'floor := votes', field: 'floor' },
+  /* 40 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 19, column: 12, text: 'tracks()' },
+  /* 41 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 19, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
+  /* 42 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 24, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 43 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 26, column: 18, text: 'isKnown(node)', reason: 'the node is unknown' },
+  /* 44 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 8, text: 'node in keys(known)' },
+  /* 45 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 30, text: 'known[node].votes := votes', field: 'known' },
+  /* 46 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 81, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
+  /* 47 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 116, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: trackedExpected(settings) }', field: 'known' },
+  /* 48 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 117, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 49 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 118, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
+  /* 50 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 120, column: 8, text: 'not waits()' },
+  /* 51 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 123, column: 8, text: 'mine().votes != old.votes' },
+  /* 52 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 126, column: 8, text: 'mine().expected != old.expected' },
+  /* 53 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 12, column: 5, text: 'awaited := true', field: 'awaited' },
+  /* 54 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 19, column: 8, text: 'synchronised()' },
+  /* 55 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 23, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
+  /* 56 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 24, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 57 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 25, column: 8, text: 'synchronised()' },
+  /* 58 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 52, column: 10, text: 'name != ""', reason: 'the device has no name' },
+  /* 59 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 53, column: 10, text: 'peer != self or registering is Some(_)', reason: 'this is the node\'s own repetition for a new ring' },
+  /* 60 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 54, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
+  /* 61 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 55, column: 10, text: 'peer == self', reason: 'another node registered the device' },
+  /* 62 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 56, column: 5, text: 'registering := None', field: 'registering' },
+  /* 63 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 57, column: 8, text: 'deviceName == Some(name)' },
+  /* 64 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 79, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
+  /* 65 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 79, column: 60, text: 'deviceName := None', field: 'deviceName' },
+  /* 66 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 110, column: 8, text: 'not config.steadyDevice' },
+  /* 67 */ { kind: 'if', file, line: 306, column: 8, text: 'config.promises is Corosync31' },
+  /* 68 */ { kind: 'assign', file, line: 306, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 69 */ { kind: 'assign', file, line: 307, column: 5, text: 'known[self].expected := trackedExpected(given())', field: 'known' },
+  /* 70 */ { kind: 'assign', file, line: 308, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 71 */ { kind: 'if', file, line: 314, column: 8, text: 'not syncing' },
+  /* 72 */ { kind: 'assign', file, line: 315, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 73 */ { kind: 'assign', file, line: 316, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 74 */ { kind: 'assign', file, line: 319, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 75 */ { kind: 'assign', file, line: 320, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 76 */ { kind: 'if', file, line: 325, column: 8, text: 'size(view) > 1' },
+  /* 77 */ { kind: 'if', file, line: 329, column: 8, text: 'lastManActive and (lostMembers or holdsTieBreaker)' },
+  /* 78 */ { kind: 'assign', file, line: 330, column: 5, text: 'previous := current', field: 'previous' },
+  /* 79 */ { kind: 'assign', file, line: 331, column: 5, text: 'current := view', field: 'current' },
+  /* 80 */ { kind: 'assign', file, line: 332, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 81 */ { kind: 'assign', file, line: 333, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 82 */ { kind: 'if', file, line: 335, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 83 */ { kind: 'if', file, line: 336, column: 8, text: 'config.speaking == AtOnce' },
+  /* 84 */ { kind: 'when', file, line: 339, column: 10, text: 'config.speaking == InTurn', reason: 'this node does not wait for Speak' },
+  /* 85 */ { kind: 'when', file, line: 343, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 86 */ { kind: 'when', file, line: 347, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 87 */ { kind: 'when', file, line: 393, column: 16, text: 'node == peer', reason: 'the message describes another node than its sender' },
+  /* 88 */ { kind: 'if', file, line: 395, column: 14, text: 'not synchronised()' },
+  /* 89 */ { kind: 'assign', file, line: 395, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 90 */ { kind: 'if', file, line: 400, column: 49, text: 'registers' },
+  /* 91 */ { kind: 'if', file, line: 405, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 92 */ { kind: 'assign', file, line: 405, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 93 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 43, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
+  /* 94 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 50, column: 8, text: 'not isKnown(node)' },
+  /* 95 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 51, column: 10, text: 'isKnown(node)', reason: 'no such node was ever a member' },
+  /* 96 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 56, column: 8, text: 'not fits' },
+  /* 97 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 57, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
+  /* 98 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 63, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 99 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 66, column: 8, text: 'not fits' },
+  /* 100 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 66, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
+  /* 101 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 67, column: 10, text: 'fits', reason: 'the votes would put quorum out of reach' },
+  /* 102 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 86, column: 8, text: 'config.promises is Corosync31' },
+  /* 103 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 98, column: 8, text: 'succeeded and not usable' },
+  /* 104 */ { kind: 'when', file: 'spec/votequorum/reconfiguration.mu', line: 102, column: 10, text: 'usable', reason: 'the previous configuration stays in effect' },
+  /* 105 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 105, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
+  /* 106 */ { kind: 'assign', file: 'spec/votequorum/reconfiguration.mu', line: 107, column: 5, text: 'operable := new.device == None or not (pairs or lastManActive or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
+  /* 107 */ { kind: 'if', file: 'spec/votequorum/reconfiguration.mu', line: 133, column: 8, text: 'config.allowDownscale' },
+  /* 108 */ { kind: 'when', file, line: 445, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 109 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 43, column: 8, text: 'answer is Ok and not registered()' },
+  /* 110 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 44, column: 7, text: 'registering := Some(name)', field: 'registering' },
+  /* 111 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 70, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 112 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 72, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
+  /* 113 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 86, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 114 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 94, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
+  /* 115 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 95, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
+  /* 116 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 99, column: 8, text: 'mine().flags != old' },
+  /* 117 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 116, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 118 */ { kind: 'if', file: 'spec/votequorum/device.mu', line: 119, column: 8, text: 'mine().flags != old' },
+  /* 119 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 120, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
+  /* 120 */ { kind: 'when', file: 'spec/votequorum/device.mu', line: 125, column: 10, text: 'DeviceAlive in mine().flags', reason: 'the device is not alive' },
+  /* 121 */ { kind: 'assign', file: 'spec/votequorum/device.mu', line: 126, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
+  /* 122 */ { kind: 'if', file: 'spec/votequorum/status.mu', line: 18, column: 8, text: 'isKnown(node)' },
 ]
 
 const rules: Rules<VotequorumConfig, VotequorumState> = {
@@ -1637,6 +1667,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
     | GetQuorum
     | GetInfo,
   emits: ExpectedVotesChanged
+    | VotesCounted
     | QuorumChanged
     | QuorumReported
     | Multicast
@@ -1685,6 +1716,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   sends: [],
   emits: [
     ExpectedVotesChangedShape,
+    VotesCountedShape,
     QuorumChangedShape,
     QuorumReportedShape,
     MulticastShape,

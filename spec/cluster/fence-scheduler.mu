@@ -8,7 +8,7 @@
 /// (`recovers`), and `ClusterSplitLevel` checks the same for a level of two devices.
 
 use totem/types: Ring, Regular
-use cluster/messages: Announce, Announced, FencingNeeded, FencingOrdered
+use cluster/messages: MemberStatus, Announce, Announced, FencingNeeded, FencingOrdered
 use cluster/fence-events: alsoAnswers
 use cluster/fence-levels: Call
 use cluster/fencer: Request, FencingWanted, FencingWithdrawn, FencingOver, Rejoined, Reappeared, SwitchOn, FencedBy
@@ -193,13 +193,15 @@ machine FenceScheduler {
         rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })
         passOn(node, from, succeeded)
       }
-      StateReport(ring, report) where Some(ring) == formed => {
-        emit Rejoined(node: from, restarted: get(incarnations, from) != Some(report.since))
-        incarnations[from] := report.since
-        rebooters := rebooters + { target: from for target in keys(report.rebooting) }
-      }
+      StatusReport(ring, report, _) where Some(ring) == formed => noteReport(from, report)
+      StateReport(ring, report) where Some(ring) == formed => noteReport(from, report)
       _ => receiveConsent(msg, from)
     }
+  }
+  routine noteReport(from: Node, report: MemberStatus) {
+    emit Rejoined(node: from, restarted: get(incarnations, from) != Some(report.since))
+    incarnations[from] := report.since
+    rebooters := rebooters + { target: from for target in keys(report.rebooting) }
   }
   fn isUnfencing(node: Node): bool = coordinates() and node in rotations and rotations[node].request.action == "on"
 

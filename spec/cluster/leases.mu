@@ -102,7 +102,9 @@ machine Leases {
   /// The grants that are later than their ticket's last revocation.
   fn valid(some: map<text, Grant>): map<text, Grant> =
     { t: g for t, g in some where t not in keys(revocations) or precedes(revocations[t], g.place) }
-  routine publish() { emit TicketsChanged(tickets: { t: g.standby for t, g in grants }) }
+  routine publish() {
+    emit TicketsChanged(tickets: { t: g.standby for t, g in grants }, timed: keys(grants) subset keys(held))
+  }
 
   on SubmitRequest(order) {
     when order is LeaseTicket(ticket, validFor, _) else "the request is not for a lease"

@@ -78,6 +78,35 @@ type MemberStatus as "Report" = {
   seen: map<Node, int>
 }
 
+/// How far a member's `seen` can be trusted (see `cluster/controller/sightings`). `SinceQuorum`: its daemon has been in a quorate ring.
+type StateAge = AsSaved | MayBeOutdated | SinceQuorum
+
+/// The rest of a report, which the parts of the controller merge with that of the other members.
+///
+/// - `doubted`: resources that an interrupted live migration may have left active (see `cluster/migration`).
+/// - `roles`: the highest roles that instances may have (`cluster/controller/roles`).
+/// - `deletions`: the deleted resources that may still be active (`cluster/controller/deletions`).
+/// - `neverQuorate`: a partition without quorum may recover resources, and the sender's daemon has never had quorum.
+/// - `canPlan`: the sender's last plan has not failed (`cluster/controller/failed-plans`).
+type Knowledge = {
+  doubted: set<text>,
+  carryover: Carryover,
+  roles: RoleReport,
+  deletions: set<Deletion>,
+  neverQuorate: bool,
+  canPlan: bool,
+  stateAge: StateAge
+}
+const noKnowledge: Knowledge = Knowledge(
+  doubted: {},
+  carryover: Carryover(time: None, locks: {}),
+  roles: RoleReport(roles: {}, mayHaveForgotten: false),
+  deletions: {},
+  neverQuorate: false,
+  canPlan: true,
+  stateAge: AsSaved
+)
+
 /// The members whose daemon has started since another member called a device to reboot them.
 fn nodesBeingRebooted(reports: map<Node, MemberStatus>): set<Node> =
   { n for n, target in reports where exists _, r in reports: get(r.rebooting, n) ?? target.since < target.since }
@@ -130,6 +159,9 @@ fn isPerishable(order: ClusterRequest): bool =
     or order is Fence(_, _)
     or order is FenceAtOnce(_, _)
 
+/// A `Slow` disk needs seconds for a save. A `Full` one saves in a reserve, which a large change may not fit. A `Failing` one takes no writes.
+type DiskCondition = Healthy | Slow | Full | Failing
+
 /// The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
 /// was sent on an earlier ring.
 type ControllerMessage as "CibWord" =
@@ -149,16 +181,17 @@ type ControllerMessage as "CibWord" =
   | ConflictReport as "KeepsAside"(revisions: list<Revision>)
   // A request. `base` is the epoch of the sender's configuration when the request was made.
   | RequestSubmitted as "Asked"(id: int, order: ClusterRequest, base: int)
-  // The sender has applied and stored request `id` of node `asker`.
+  // The sender has applied request `id` of node `asker`.
   | Applied(asker: Node, id: int)
   // Commits (`cluster/replication/commits`).
   // What the sender knows of its revision, sent before `RevisionOffer`.
   | CommitOffer(ring: Ring, commit: CommitState)
   // The sender has stored this revision.
   | RevisionStored(ring: Ring, revision: Revision)
-  // Full disks (`cluster/replication/storage`).
-  // The sender has applied that request, and has no space to store the resulting configuration.
+  // Disks (`cluster/replication/storage`).
+  // The sender has applied that request, and its disk does not take the result.
   | NotStored(ring: Ring, asker: Node, id: int)
+  // Space checks (`cluster/older-protocols/space-checks`).
   // Whether the sender's disk is full. It is sent when that changes, and on a new ring if the disk is full.
   | DiskReport(ring: Ring, full: bool)
   // Asks whether each member could store the sender's edit `id`.
@@ -207,9 +240,9 @@ type ControllerMessage as "CibWord" =
   // The grace period of these satellites has ended.
   | GracePeriodOver as "GivesUp"(ring: Ring, satellites: set<Node>)
   // Status (`cluster/controller`).
-  // The sender's status report, on a new ring.
+  // Older protocols send this in place of `StatusReport`.
   | StateReport as "Brings"(ring: Ring, report: MemberStatus)
-  // Sent before `StateReport`: resources that an interrupted live migration may have left active (see `cluster/migration`).
+  // Older protocols send `Knowledge.doubted` like this (see `cluster/older-protocols/status-reports`).
   | InDoubt(ring: Ring, resources: set<text>)
   // The sender's quorum has changed since its report.
   | HasQuorum(now: bool)
@@ -239,7 +272,7 @@ type ControllerMessage as "CibWord" =
   // The startup timeout has expired: the cluster stops waiting for nodes that have not joined.
   | StartupTimeout as "Enough"
   // Time (`cluster/controller/time`).
-  // Sent before `StateReport`, unless it is empty.
+  // Older protocols send `Knowledge.carryover` like this.
   | CarriedOver(ring: Ring, carryover: Carryover)
   // A reading of the senior member's clock.
   | TimeReached(ring: Ring, reading: LocalTime)
@@ -248,15 +281,15 @@ type ControllerMessage as "CibWord" =
   | PauseOver as "PromotionDue"
   // The digest of the sender's latest plan (`cluster/controller/plan-digests`).
   | PlanDigest(ring: Ring, digest: text)
-  // Sent before `StateReport`, if a partition without quorum may recover resources: the sender's daemon has never had quorum.
+  // Older protocols send `Knowledge.neverQuorate` like this.
   | NeverQuorate(ring: Ring)
   // An action that a faulty scheduler might propose. Only models and the simulation send it, and daemons ignore it.
   | Proposal(node: Node, job: Job)
-  // Sent before `StateReport`, unless it is empty: the highest roles that instances may have (`cluster/controller/roles`).
+  // Older protocols send `Knowledge.roles` like this.
   | RolesKnown(ring: Ring, report: RoleReport)
-  // Sent before `StateReport` if the sender's last plan has failed, and again once a plan succeeds (`cluster/controller/failed-plans`).
+  // A plan of the sender has succeeded again, or is to be tried again (`cluster/controller/failed-plans`).
   | CanPlan(ring: Ring, able: bool)
-  // Sent before `StateReport`, unless it is empty: the deleted resources that may still be active (`cluster/controller/deletions`).
+  // Older protocols send `Knowledge.deletions` like this.
   | DeletionsKnown(ring: Ring, deletions: set<Deletion>)
   // Ticket members (`cluster/ticket-members`).
   // The tickets of the member on the sender's machine, and all that the sender knows to have a member.
@@ -266,6 +299,21 @@ type ControllerMessage as "CibWord" =
   // An operator's request to the member on the machine of `host`, and its answer.
   | MemberCall(ring: Ring, id: int, host: Node, request: text)
   | MemberReply(ring: Ring, id: int, caller: Node, answer: text)
+  // A quorum of disks (`cluster/replication/storage`).
+  // The result of that request is on the sender's disk.
+  | RequestStored(ring: Ring, asker: Node, id: int)
+  // It is sent at each change, and on a new ring unless the disk is healthy.
+  | DiskState(ring: Ring, condition: DiskCondition)
+  // The sender's status, on a new ring (`cluster/controller/status-exchange`).
+  | StatusReport(ring: Ring, report: MemberStatus, knowledge: Knowledge)
+
+/// A member's report in any protocol.
+type RingReport = { ring: Ring, report: MemberStatus }
+fn reportIn(msg: ControllerMessage): RingReport? = match msg {
+  StatusReport(ring, report, _) => Some(RingReport(ring, report))
+  StateReport(ring, report) => Some(RingReport(ring, report))
+  _ => None
+}
 
 /// Multicasts a message to all members, including this one.
 signal Announce(msg as "word": ControllerMessage)
@@ -333,8 +381,8 @@ signal Serving(quorate: bool)
 signal Reconfigured(cluster: Cluster, changed: set<text>)
 /// From replication: apply a request that does not change the configuration.
 signal ApplyRequest as "Obey"(order: ClusterRequest, from: Node)
-/// From the leases: the granted tickets. The value is true for a ticket on standby.
-signal TicketsChanged as "TicketsAre"(tickets: map<text, bool>)
+/// From the leases: the granted tickets. The value is true for a ticket on standby. `timed`: this node knows when each grant ends.
+signal TicketsChanged as "TicketsAre"(tickets: map<text, bool>, timed: bool = true)
 /// From the attributes: the transient attributes that the scheduler sees, by node and name.
 signal AttributesChanged as "AttributesAre"(written: map<Node, map<text, AttributeValue>>)
 /// To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.

@@ -65,7 +65,8 @@ monitor SoundPlans {
 /// operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
 /// reported. `InForce`: a quorate ring acts on a configuration.
 signal Revised(revision: Revision, parent: Revision)
-signal Acknowledged(revision: Revision)
+/// It has not waited for the disks of the `unstored` members, so these count as members that may have missed the change.
+signal Acknowledged(revision: Revision, unstored: set<Node> = {})
 signal Superseded(old: Revision, new: Revision, preserved: bool)
 signal InForce(ring: Ring, revision: Revision)
 /// Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
@@ -75,6 +76,8 @@ monitor ChangesKept {
   state {
     parents: map<Revision, Revision> = {}
     acknowledged: set<Revision> = {}
+    /// By node, the acknowledged changes that did not wait for its disk.
+    unawaited: map<Node, set<Revision>> = {}
     intersecting: bool = false
   }
 
@@ -95,10 +98,19 @@ monitor ChangesKept {
 
   on QuorumsIntersect(always: now) at node { intersecting := now }
   on Revised(revision, parent) at node { parents[revision] := parent }
-  on Acknowledged(revision) at node { acknowledged := acknowledged + { revision } }
+  on Acknowledged(revision, unstored) at node {
+    if revision not in acknowledged {
+      unawaited := unawaited + { n: (get(unawaited, n) ?? {}) + { revision } for n in unstored }
+    }
+    acknowledged := acknowledged + { revision }
+  }
   on Superseded(old, new, preserved) at node {
     when lacks(new, acknowledged & changesIn(old)) else "nothing that was acknowledged is lost"
-    assert neverReverted: not changesIn(new) subset changesIn(old)
+    let isOlder = changesIn(new) subset changesIn(old)
+    // After a restart, such a node cannot know of the commit. `neverMissed` still applies to it.
+    when not isOlder or lacks(new, (acknowledged - (get(unawaited, node) ?? {})) & changesIn(old))
+      else "the acknowledgement rests on other disks"
+    assert neverReverted: not isOlder
     assert loserKept: preserved
   }
   on InForce(ring, revision) at node {

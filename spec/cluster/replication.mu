@@ -10,10 +10,10 @@
 /// `cluster/replication/introductions` first excludes the configurations of other clusters, and corrects the nodes of every CIB.
 /// `cluster/replication/commits` excludes the unacknowledged changes that the cluster has since done without.
 ///
-/// A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
-/// and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
-/// delivery of its own message does not prove that any other node has delivered it. Changes of the configuration need quorum,
-/// and space on every member's disk (see `cluster/replication/storage`).
+/// A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, and multicasts
+/// `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's delivery of its
+/// own message does not prove that any other node has delivered it. Changes of the configuration need quorum, and also wait for a
+/// quorum of disks (see `cluster/replication/storage`).
 ///
 /// Invariants, from the monitor `ChangesKept` in `cluster/properties` and from cluster/models/edits:
 ///
@@ -35,7 +35,7 @@ use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
 use cluster/revisions: CommitState, Revision, extended
 use cluster/versions: oldestProtocol, protocolVersion
 use cluster/replication/commits: CommitStateLoaded, SaveCommitState
-use cluster/replication/storage: CheckSpace, RequestKey
+use cluster/replication/storage: RequestKey
 use cluster/roster: withNodesChanged
 use cluster/identity: KeptNames
 use cluster/provenance: Home
@@ -87,7 +87,8 @@ machine CibStore {
 /// - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
 /// - `revision`: the revision that the answer acknowledges.
 /// - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
-/// - `unchecked`: the members whose `SpaceReport` is outstanding.
+/// - `needsDisks`: the answer also waits for `RequestStored`. `storedBy` have sent that, and `unable` have sent `NotStored`.
+/// - `unchecked`: the members whose `SpaceReport` is outstanding, in an older protocol.
 type Pending = {
   order: ClusterRequest,
   base: int,
@@ -95,7 +96,10 @@ type Pending = {
   revision: Revision?,
   unchecked: set<Node>,
   repeated: bool = false,
-  refused: bool = false
+  refused: bool = false,
+  needsDisks: bool = false,
+  storedBy: set<Node> = {},
+  unable: set<Node> = {}
 }
 /// The contents of a member's `RevisionOffer`.
 type Offer = { revision: Revision, served: bool, protocol: int }
@@ -189,6 +193,8 @@ machine Replicator {
 
   include cluster/replication/adoption
 
+  include cluster/older-protocols/space-checks
+
   fn configuration(): Configuration = loaded[0]
   fn revision(): Revision = loaded[0].lineage[0]
 
@@ -229,6 +235,7 @@ machine Replicator {
     offers := {}
     digests := {}
     conflicts := {}
+    sickDisks := {}
     fullDisks := {}
     forgetIntroductions()
     forgetCommitRound()
@@ -236,13 +243,13 @@ machine Replicator {
       if isPerishable(p.order) {
         answer(id, false)
       } else {
-        pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }
+        pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_), storedBy: {}, unable: {} }
       }
     }
   }
   on SyncDone(ring) {
     when ring == synced else "the input is from an earlier ring"
-    if diskFull { reportDisk() }
+    if diskCondition != Healthy { reportDisk() }
     if config.comparesDigests {
       emit Announce(msg: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
     }
@@ -288,15 +295,10 @@ machine Replicator {
       ConflictReport(revisions) => conflicts[from] := revisions
       RequestSubmitted(id, order, base) where phase == Accepting => apply(id, order, base, from)
       Applied(asker, id) where asker == self and id in keys(pending) => confirm(id, from)
-      NotStored(ring, asker, id) where isOwnRequest(ring, asker, id) => failForSpace(id, from, false)
-      DiskReport(ring, full) where ring == synced => fullDisks :=
-        if full then fullDisks + { from } else fullDisks - { from }
-      SpaceWanted(ring, id, bytes) where ring == synced => emit CheckSpace(
-        request: RequestKey(ring: ring, asker: from, id: id),
-        bytes: bytes
-      )
-      SpaceReport(ring, asker, id, enough) where isOwnRequest(ring, asker, id) => countSpace(id, from, enough)
-      _ => ignore "the message is for another machine, or from an earlier ring"
+      RequestStored(ring, asker, id) where isOwnRequest(ring, asker, id) => countDisk(id, from, true)
+      NotStored(ring, asker, id) where isOwnRequest(ring, asker, id) => countDisk(id, from, false)
+      DiskState(ring, condition) where ring == synced => noteDisk(from, condition)
+      _ => receiveOfSpace(msg, from)
     }
   }
 
@@ -317,6 +319,7 @@ machine Replicator {
     }
     storeCorrection()
     reportRevision()
+    recountDisks()
     emit InForce(ring: synced, revision: revision())
   }
 
@@ -356,11 +359,12 @@ machine Replicator {
     if allowed { reportWhenCommitted(RequestKey(ring: synced, asker: from, id: id), order) }
     when from == self and id in keys(pending) else "the request is from another node, or was withdrawn"
     pending[id].waiting := Some(replicas)
+    pending[id].needsDisks := countsDisks() and mustBeStored(order)
     if revision() != before { pending[id].revision := Some(revision()) }
     if order is Revise(_) { pending[id].revision := Some(revision()) }
     pending[id].refused := not accepted
     // A first attempt can be refused at once. A repeated edit may have been applied by a node that is now absent. Its refusal waits
-    // until all members have stored a revision of this ring, which outranks that node's configuration when the node returns.
+    // until a revision of this ring is committed, which outranks that node's configuration when the node returns.
     if not accepted and not pending[id].repeated {
       answer(id, true)
       return
@@ -409,12 +413,17 @@ machine Replicator {
     store(configuration() with { lineage: extended(configuration().lineage, confirmed) })
   }
 
-  /// Counts a member's `Applied`, and answers the request after the last one.
+  /// Counts a member's `Applied`.
   routine confirm(id: int, member: Node) {
     when pending[id].waiting != None else "the input is from an earlier ring"
-    let waiting = (pending[id].waiting ?? {}) - { member }
-    pending[id].waiting := Some(waiting)
-    if waiting == {} { answer(id, true) }
+    pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })
+    answerIfDone(id)
+  }
+  routine answerIfDone(id: int) {
+    let one = pending[id]
+    if one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable)) {
+      answer(id, true)
+    }
   }
 
   /// Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
@@ -422,7 +431,10 @@ machine Replicator {
     let done = decided and not pending[id].refused
     if decided and not done { emit Stale(id) }
     match pending[id].revision {
-      Some(made) where done and made.epoch > 0 => emit Acknowledged(revision: made)
+      Some(made) where done and made.epoch > 0 => emit Acknowledged(
+        revision: made,
+        unstored: if pending[id].needsDisks then replicas - pending[id].storedBy else {}
+      )
       _ => ignore "it acknowledges no change"
     }
     pending := pending - { id }

@@ -30,7 +30,7 @@ fn descends(lineage: list<Revision>, ancestor: Revision): bool =
   ancestor.epoch == 0
     or lineage[0] != ancestor and exists r in lineage: r.ring == ancestor.ring and r.epoch >= ancestor.epoch
 
-/// A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows all members of
-/// a ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
+/// A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows enough disks of
+/// a quorate ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
 /// `restored`: a member has read its state from disk since the last ring of all nodes, so a crash may have lost a later ring.
 type CommitState = { revision: Revision, committed: Revision, usedOn: int, restored: bool = false }

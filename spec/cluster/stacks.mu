@@ -20,6 +20,7 @@ use cluster/executor: Executor
 use cluster/fence-history: FenceHistory
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
+use cluster/inheritance: Inheritance
 use cluster/leases: Leases
 use cluster/remote-executor: RemoteExecutor
 use cluster/remote-nodes: RemoteNodes
@@ -136,11 +137,11 @@ machine ControllerWords {
 /// the remaining time of its timers, so only timed models can include it.
 stack CorosyncController = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, Cfg, ControllerWords, Versions,
   WatchdogWitness, Nodelist, CibStore, Replicator, Leases, Attributes, FenceScheduler, Fencer, FenceHistory,
-  RemoteNodes, Controller, Executor
+  RemoteNodes, Inheritance, Controller, Executor
 /// The same for a member that is also a parent of satellites.
 stack CorosyncWhole = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, Cfg, ParentWords, Parent, ControllerWords,
   Versions, WatchdogWitness, Nodelist, CibStore, Replicator, Leases, Attributes, FenceScheduler, Fencer, FenceHistory,
-  RemoteNodes, Controller, Executor
+  RemoteNodes, Inheritance, Controller, Executor
 
 /// A satellite that runs resources.
-stack CorosyncRemote = Satellite, Cpg, Cfg, RemoteExecutor, Executor
+stack CorosyncRemote = Satellite, Cpg, Cfg, Inheritance, RemoteExecutor, Executor

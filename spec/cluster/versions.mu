@@ -52,6 +52,10 @@ const repeatedProbeProtocol: int = 10
 const deviceMoveProtocol: int = 11
 /// From this version on, a resource that is renamed twice waits for the stop under its first name.
 const successorsProtocol: int = 11
+/// From this version on, a quorum of disks acknowledges a change.
+const diskQuorumProtocol: int = 11
+/// From this version on, a member reports its status in one message.
+const oneReportProtocol: int = 11
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

@@ -253,7 +253,8 @@ machine WatchdogWitness {
         emit Announce(msg: HeartbeatAck(ring, node: from))
       }
       // If the node was seen on a later ring, it may have disarmed its watchdog there, or restarted without one.
-      StateReport(_, report) => deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }
+      StatusReport(_, report, _) => forgetDeadlines(report.seen)
+      StateReport(_, report) => forgetDeadlines(report.seen)
       Fenced(node, done, _) where done => deadlines := deadlines - { node }
       ResetWaitRequest(ring, node, time) where ring == installed => arm wait(node) for time
       ResetWaitDone(ring, node) where ring == installed and node in keys(waiting) => {
@@ -265,5 +266,8 @@ machine WatchdogWitness {
       _ => return
     }
     recount()
+  }
+  routine forgetDeadlines(seen: map<Node, int>) {
+    deadlines := { n: d for n, d in deadlines where d.seq >= get(seen, n) ?? 0 }
   }
 }

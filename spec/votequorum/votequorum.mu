@@ -28,9 +28,9 @@
 
 use totem/types: Ring, Flag, Multicast, Deliver, Regular, Leave
 use totem/sync: Turn, SyncTurn, Activate
-use votequorum/messages: TieBreaker, Device, Settings, Promises, NodeRecord, RingQuorum, VoteCount, QuorumChanged,
-  QuorumReported, NodeListChanged, ExpectedVotesChanged, nodelistVotes, membersOf, votesOf, votesOfDevice, expectedOf,
-  deviceFits, Speaking
+use votequorum/messages: Tally, VotesCounted, TieBreaker, Device, Settings, Promises, NodeRecord, RingQuorum, VoteCount,
+  QuorumChanged, QuorumReported, NodeListChanged, ExpectedVotesChanged, nodelistVotes, membersOf, votesOf,
+  votesOfDevice, expectedOf, deviceFits, Speaking
 
 machine Votequorum {
   config {
@@ -247,7 +247,11 @@ machine Votequorum {
     quorate := now
     setFlag(Quorate, now)
     if waits() { setWaiting(not now) }
-    if changed and not syncing { announce() }
+    if changed and not syncing {
+      announce()
+    } else if not syncing {
+      emit VotesCounted(tally: tally())
+    }
   }
 
   routine setWaiting(still: bool) {
@@ -259,7 +263,22 @@ machine Votequorum {
     known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }
   }
 
+  fn tally(): Tally =
+    Tally(
+      votes: { n: s.votes for n, s in members() },
+      total: total(),
+      quorum: quorum,
+      expected: highestExpected(),
+      favoured: match tieBreaker() {
+        Off => None
+        Lowest => lowest
+        Highest => highest
+        Listed(order) => first([n for n in order where n in current])
+      }
+    )
+
   routine announce() {
+    emit VotesCounted(tally: tally())
     emit QuorumChanged(quorate, members: current, total: total(), quorum: quorum, expected: mine().expected)
     report()
   }

@@ -11,7 +11,7 @@ import { longestStall } from '../../totem/delivery-queue.ts'
  * While a thread computes a plan, the ring's messages wait (see `totem/delivery-queue`), and the loss of a ticket may be among them. A
  * plan is *urgent* if it is to vacate a lost ticket, or if `cluster/leases` finds that a grant may have ended meanwhile. From its first
  * urgent plan on, a member waits for `longestTicketWait` in all. An urgent plan then counts as failed, and
- * `cluster/controller/failed-plans` applies.
+ * `cluster/controller/failed-plans` applies until the ticket is vacated or the grant is confirmed.
  *
  * Any other plan that hangs makes the node halt, which stops no resource. A cluster that depends on tickets abandons it shortly before
  * that, and so does a daemon whose predecessor has halted without being fenced.
@@ -37,6 +37,9 @@ export type PlanArrived = Rec & { readonly kind: 'PlanArrived' }
 /** To the runtime: end that thread, and take the deliveries again. */
 export type AbandonPlan = Rec & { readonly kind: 'AbandonPlan' }
 
+/** The first two can go away. A plan that has hung gives no sign that the next one will not. */
+export type AbandonReason = 'DoubtfulGrant' | 'LostTicket' | 'HungPlan'
+
 export type DelayedPlan = 'NoDelayedPlan' | 'PatientPlan' | 'UrgentPlan'
 
 export const PlanDelayedShape: RecordShape = {
@@ -53,6 +56,12 @@ export const PlanDelayedShape: RecordShape = {
 export const PlanArrivedShape: RecordShape = { kind: 'record', name: 'PlanArrived', tag: true, fields: [] }
 
 export const AbandonPlanShape: RecordShape = { kind: 'record', name: 'AbandonPlan', tag: true, fields: [] }
+
+export const AbandonReasonShape: EnumShape = {
+  kind: 'enum',
+  name: 'AbandonReason',
+  cases: [{ name: 'DoubtfulGrant', fields: [] }, { name: 'LostTicket', fields: [] }, { name: 'HungPlan', fields: [] }],
+}
 
 export const DelayedPlanShape: EnumShape = {
   kind: 'enum',

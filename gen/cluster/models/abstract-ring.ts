@@ -59,6 +59,7 @@ import {
   AnnouncedShape,
   type ControllerMessage,
   ControllerMessageShape,
+  reportIn,
 } from '../../cluster/messages.ts'
 import {
   type PoweredOff,
@@ -84,7 +85,13 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
+import {
+  type QuorumChanged,
+  QuorumChangedShape,
+  type Tally,
+  type VotesCounted,
+  VotesCountedShape,
+} from '../../votequorum/messages.ts'
 
 /**
  * The abstract ring of the controller's models. One additional node, `Room`, provides membership and total order as extended virtual
@@ -403,6 +410,8 @@ const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
 const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
 const Switch$ = maker<Switch>('kind', 'node')
+const Tally$ = maker<Tally>('votes', 'total', 'quorum', 'expected', 'favoured')
+const VotesCounted$ = maker<VotesCounted>('kind', 'tally')
 const DaemonExited$ = maker<DaemonExited>('kind')
 
 /**
@@ -445,8 +454,9 @@ export function isRound(msg: ControllerMessage): boolean {
   return msg.kind === 'Offers' ||
     msg.kind === 'CommitOffer' ||
     msg.kind === 'RevisionStored' ||
-    msg.kind === 'Brings' ||
+    reportIn(msg) !== null ||
     msg.kind === 'Applied' ||
+    msg.kind === 'RequestStored' ||
     msg.kind === 'Misses' ||
     msg.kind === 'Noted'
 }
@@ -568,7 +578,7 @@ function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(19, has(state.off, peer))) {
     state.off = x.wrote(20, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(21, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '121:22')))
+    state.boots = x.wrote(21, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '122:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
@@ -624,11 +634,11 @@ function onDivide(x: RoomWork, { side }: Divide): void {
   if (!x.asked(
     36,
     subset(side, keysOf(state.rings)) &&
-      subset(side, peersOf(x, min(side, '150:58'))) &&
-      !same(side, peersOf(x, min(side, '150:89'))),
+      subset(side, peersOf(x, min(side, '151:58'))) &&
+      !same(side, peersOf(x, min(side, '151:89'))),
   )) return x.refuse(36)
-  x.emit(ContactLost$({ kind: 'ContactLost', machines: peersOf(x, min(side, '152:40')) }))
-  form(x, without(peersOf(x, min(side, '153:18')), side))
+  x.emit(ContactLost$({ kind: 'ContactLost', machines: peersOf(x, min(side, '153:40')) }))
+  form(x, without(peersOf(x, min(side, '154:18')), side))
   form(x, side)
 }
 
@@ -677,7 +687,7 @@ function onMend(x: RoomWork): void {
     45,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '172:38'), valueAt(state.rings, b, '172:50'))
+        b => !same(valueAt(state.rings, a, '173:38'), valueAt(state.rings, b, '173:50'))
       )
     ),
   )) return x.refuse(45)
@@ -691,7 +701,7 @@ function onKillAll(x: RoomWork): void {
     46,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '176:38'), valueAt(state.rings, b, '176:50'))
+        b => same(valueAt(state.rings, a, '177:38'), valueAt(state.rings, b, '177:50'))
       )
     ),
   )) return x.refuse(46)
@@ -748,13 +758,13 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   )
   let words: List<OrderedMessage> = List.of<OrderedMessage>()
   for (let turn = 0; x.asked(61, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '262:5')
+    round(turn, 100, '263:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<OrderedMessage>(
         senders.items.map(
-          n => OrderedMessage$({ word: itemAt(valueAt(state.rounds, n, '264:45'), 0, '264:45'), from: n })
+          n => OrderedMessage$({ word: itemAt(valueAt(state.rounds, n, '265:45'), 0, '265:45'), from: n })
         ),
       ),
     )
@@ -763,8 +773,8 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<ControllerMessage>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '265:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '265:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '266:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '266:46'), 1)] as const
           ),
         ),
       ),
@@ -774,7 +784,7 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   if (x.asked(64, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), state.torn)
     x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, state.torn))
-    part(x, min(state.torn, '271:12'))
+    part(x, min(state.torn, '272:12'))
     state.torn = x.wrote(65, emptySet<NodeId>())
     state.overhears = x.wrote(66, false)
   } else if (x.asked(67, has(state.torn, peer) && !state.overhears)) {
@@ -813,7 +823,7 @@ function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '206:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '207:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
@@ -840,8 +850,8 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
 
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.highest = x.wrote(13, int(state.highest + 1, '225:16'))
-  const ring = Ring$({ rep: min(view, '226:26'), seq: state.highest })
+  state.highest = x.wrote(13, int(state.highest + 1, '226:16'))
+  const ring = Ring$({ rep: min(view, '227:26'), seq: state.highest })
   if (x.asked(14, config.tellsCompanions)) {
     for (const n of view.items) {
       x.send(
@@ -870,14 +880,14 @@ function form(x: RoomWork, view: SortedSet<NodeId>): void {
 
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '116:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '117:72'))).map(([n, r]) => n),
   )
 }
 
 function due({ config, state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
     pairs(keepKeys(state.rounds, view)).filter(
-      ([n, queue]) => config.splitsRounds || !isRound(itemAt(queue, 0, '285:91'))
+      ([n, queue]) => config.splitsRounds || !isRound(itemAt(queue, 0, '286:91'))
     ).map(([n, queue]) => n),
   )
   return size(free) === 0 && subset(view, keysOf(state.rounds)) ? view : free
@@ -900,77 +910,77 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 193, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 194, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 197, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 198, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 199, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 204, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 207, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 211, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 218, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 219, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'assign', file, line: 220, column: 5, text: 'unready := unready - { node }', field: 'unready' },
-  /* 11 */ { kind: 'assign', file, line: 221, column: 5, text: 'carried := carried - { node }', field: 'carried' },
-  /* 12 */ { kind: 'if', file, line: 222, column: 8, text: 'others != {}' },
-  /* 13 */ { kind: 'assign', file, line: 225, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 14 */ { kind: 'if', file, line: 227, column: 8, text: 'config.tellsCompanions' },
-  /* 15 */ { kind: 'assign', file, line: 234, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 16 */ { kind: 'assign', file, line: 235, column: 5, text: 'unready := unready + view', field: 'unready' },
-  /* 17 */ { kind: 'assign', file, line: 236, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
-  /* 18 */ { kind: 'assign', file, line: 237, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 19 */ { kind: 'if', file, line: 119, column: 8, text: 'peer in off' },
-  /* 20 */ { kind: 'assign', file, line: 120, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 21 */ { kind: 'assign', file, line: 121, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 22 */ { kind: 'if', file, line: 125, column: 8, text: 'peer in config.outside' },
-  /* 23 */ { kind: 'assign', file, line: 126, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 24 */ { kind: 'where', file, line: 127, column: 51, text: 'other in rings' },
-  /* 25 */ { kind: 'if', file, line: 129, column: 15, text: 'bootsAlone' },
-  /* 26 */ { kind: 'assign', file, line: 130, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
-  /* 27 */ { kind: 'if', file, line: 133, column: 15, text: 'bootsTogether' },
-  /* 28 */ { kind: 'assign', file, line: 134, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
-  /* 29 */ { kind: 'assign', file, line: 135, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
-  /* 30 */ { kind: 'assign', file, line: 138, column: 7, text: 'gathering := {}', field: 'gathering' },
-  /* 31 */ { kind: 'assign', file, line: 142, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 32 */ { kind: 'assign', file, line: 143, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 33 */ { kind: 'assign', file, line: 144, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
-  /* 34 */ { kind: 'if', file, line: 145, column: 8, text: 'peer in keys(switched)' },
-  /* 35 */ { kind: 'if', file, line: 146, column: 8, text: 'peer in keys(rings)' },
-  /* 36 */ { kind: 'when', file, line: 150, column: 10, text: 'side subset keys(rings) and side subset peersOf(min(side)) and side != peersOf(min(side))', reason: 'these nodes share no ring with others' },
-  /* 37 */ { kind: 'assign', file, line: 156, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 38 */ { kind: 'assign', file, line: 158, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 39 */ { kind: 'assign', file, line: 159, column: 5, text: 'straddled := true', field: 'straddled' },
-  /* 40 */ { kind: 'assign', file, line: 162, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 41 */ { kind: 'assign', file, line: 163, column: 5, text: 'overhears := true', field: 'overhears' },
-  /* 42 */ { kind: 'if', file, line: 166, column: 8, text: 'node in keys(rings)' },
-  /* 43 */ { kind: 'assign', file, line: 169, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
-  /* 44 */ { kind: 'assign', file, line: 170, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
-  /* 45 */ { kind: 'when', file, line: 172, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 46 */ { kind: 'when', file, line: 176, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 47 */ { kind: 'assign', file, line: 179, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 48 */ { kind: 'assign', file, line: 180, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 49 */ { kind: 'assign', file, line: 181, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 50 */ { kind: 'assign', file, line: 182, column: 5, text: 'unready := {}', field: 'unready' },
-  /* 51 */ { kind: 'assign', file, line: 183, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 52 */ { kind: 'when', file, line: 240, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
-  /* 53 */ { kind: 'assign', file, line: 241, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
-  /* 54 */ { kind: 'when', file, line: 243, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
-  /* 55 */ { kind: 'if', file, line: 249, column: 8, text: 'words != []' },
-  /* 56 */ { kind: 'assign', file, line: 250, column: 5, text: 'carried := carried - view', field: 'carried' },
-  /* 57 */ { kind: 'when', file, line: 254, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
-  /* 58 */ { kind: 'if', file, line: 255, column: 8, text: 'peer in unready' },
-  /* 59 */ { kind: 'assign', file, line: 256, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
-  /* 60 */ { kind: 'assign', file, line: 260, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 61 */ { kind: 'while', file, line: 262, column: 11, text: 'due(view) != {}' },
-  /* 62 */ { kind: 'assign', file, line: 265, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 63 */ { kind: 'when', file, line: 267, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 64 */ { kind: 'if', file, line: 268, column: 8, text: 'overhears and torn subset view - { peer }' },
-  /* 65 */ { kind: 'assign', file, line: 272, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 66 */ { kind: 'assign', file, line: 273, column: 7, text: 'overhears := false', field: 'overhears' },
-  /* 67 */ { kind: 'if', file, line: 274, column: 15, text: 'peer in torn and not overhears' },
-  /* 68 */ { kind: 'if', file, line: 276, column: 10, text: 'straddled' },
-  /* 69 */ { kind: 'assign', file, line: 277, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 70 */ { kind: 'assign', file, line: 278, column: 7, text: 'straddled := false', field: 'straddled' },
+  /* 0 */ { kind: 'assign', file, line: 194, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 195, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 198, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 199, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 200, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 205, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 208, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 212, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 219, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 220, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'assign', file, line: 221, column: 5, text: 'unready := unready - { node }', field: 'unready' },
+  /* 11 */ { kind: 'assign', file, line: 222, column: 5, text: 'carried := carried - { node }', field: 'carried' },
+  /* 12 */ { kind: 'if', file, line: 223, column: 8, text: 'others != {}' },
+  /* 13 */ { kind: 'assign', file, line: 226, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 14 */ { kind: 'if', file, line: 228, column: 8, text: 'config.tellsCompanions' },
+  /* 15 */ { kind: 'assign', file, line: 235, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 16 */ { kind: 'assign', file, line: 236, column: 5, text: 'unready := unready + view', field: 'unready' },
+  /* 17 */ { kind: 'assign', file, line: 237, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
+  /* 18 */ { kind: 'assign', file, line: 238, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 19 */ { kind: 'if', file, line: 120, column: 8, text: 'peer in off' },
+  /* 20 */ { kind: 'assign', file, line: 121, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 21 */ { kind: 'assign', file, line: 122, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 22 */ { kind: 'if', file, line: 126, column: 8, text: 'peer in config.outside' },
+  /* 23 */ { kind: 'assign', file, line: 127, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 24 */ { kind: 'where', file, line: 128, column: 51, text: 'other in rings' },
+  /* 25 */ { kind: 'if', file, line: 130, column: 15, text: 'bootsAlone' },
+  /* 26 */ { kind: 'assign', file, line: 131, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
+  /* 27 */ { kind: 'if', file, line: 134, column: 15, text: 'bootsTogether' },
+  /* 28 */ { kind: 'assign', file, line: 135, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
+  /* 29 */ { kind: 'assign', file, line: 136, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
+  /* 30 */ { kind: 'assign', file, line: 139, column: 7, text: 'gathering := {}', field: 'gathering' },
+  /* 31 */ { kind: 'assign', file, line: 143, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 32 */ { kind: 'assign', file, line: 144, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 33 */ { kind: 'assign', file, line: 145, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
+  /* 34 */ { kind: 'if', file, line: 146, column: 8, text: 'peer in keys(switched)' },
+  /* 35 */ { kind: 'if', file, line: 147, column: 8, text: 'peer in keys(rings)' },
+  /* 36 */ { kind: 'when', file, line: 151, column: 10, text: 'side subset keys(rings) and side subset peersOf(min(side)) and side != peersOf(min(side))', reason: 'these nodes share no ring with others' },
+  /* 37 */ { kind: 'assign', file, line: 157, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 38 */ { kind: 'assign', file, line: 159, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 39 */ { kind: 'assign', file, line: 160, column: 5, text: 'straddled := true', field: 'straddled' },
+  /* 40 */ { kind: 'assign', file, line: 163, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 41 */ { kind: 'assign', file, line: 164, column: 5, text: 'overhears := true', field: 'overhears' },
+  /* 42 */ { kind: 'if', file, line: 167, column: 8, text: 'node in keys(rings)' },
+  /* 43 */ { kind: 'assign', file, line: 170, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
+  /* 44 */ { kind: 'assign', file, line: 171, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
+  /* 45 */ { kind: 'when', file, line: 173, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 46 */ { kind: 'when', file, line: 177, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 47 */ { kind: 'assign', file, line: 180, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 48 */ { kind: 'assign', file, line: 181, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 49 */ { kind: 'assign', file, line: 182, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 50 */ { kind: 'assign', file, line: 183, column: 5, text: 'unready := {}', field: 'unready' },
+  /* 51 */ { kind: 'assign', file, line: 184, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 52 */ { kind: 'when', file, line: 241, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
+  /* 53 */ { kind: 'assign', file, line: 242, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
+  /* 54 */ { kind: 'when', file, line: 244, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
+  /* 55 */ { kind: 'if', file, line: 250, column: 8, text: 'words != []' },
+  /* 56 */ { kind: 'assign', file, line: 251, column: 5, text: 'carried := carried - view', field: 'carried' },
+  /* 57 */ { kind: 'when', file, line: 255, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
+  /* 58 */ { kind: 'if', file, line: 256, column: 8, text: 'peer in unready' },
+  /* 59 */ { kind: 'assign', file, line: 257, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
+  /* 60 */ { kind: 'assign', file, line: 261, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 61 */ { kind: 'while', file, line: 263, column: 11, text: 'due(view) != {}' },
+  /* 62 */ { kind: 'assign', file, line: 266, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 63 */ { kind: 'when', file, line: 268, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 64 */ { kind: 'if', file, line: 269, column: 8, text: 'overhears and torn subset view - { peer }' },
+  /* 65 */ { kind: 'assign', file, line: 273, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 66 */ { kind: 'assign', file, line: 274, column: 7, text: 'overhears := false', field: 'overhears' },
+  /* 67 */ { kind: 'if', file, line: 275, column: 15, text: 'peer in torn and not overhears' },
+  /* 68 */ { kind: 'if', file, line: 277, column: 10, text: 'straddled' },
+  /* 69 */ { kind: 'assign', file, line: 278, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 70 */ { kind: 'assign', file, line: 279, column: 7, text: 'straddled := false', field: 'straddled' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -1239,7 +1249,7 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
       members,
       total: votes,
       quorum: config.quorum,
-      expected: int(int(2 * config.quorum, '367:19') - 1, '367:19'),
+      expected: int(int(2 * config.quorum, '368:19') - 1, '368:19'),
     }),
   )
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
@@ -1271,7 +1281,7 @@ function onSurveys(x: RoomPortWork, { node }: Surveys): void {
 function onFailCall(x: RoomPortWork, { acts }: FailCall): void {
   const { state } = x
   if (!x.asked(20, size(state.fenceCalls) !== 0)) return x.refuse(20) // no call is in flight
-  const node = min(state.fenceCalls, '392:16')
+  const node = min(state.fenceCalls, '396:16')
   state.fenceCalls = x.wrote(21, without(state.fenceCalls, setOf<NodeId>([node])))
   x.cancel(tells(node))
   if (x.asked(22, !acts)) {
@@ -1348,6 +1358,16 @@ function announce(x: RoomPortWork, now: QuorumChanged): void {
   if (x.asked(2, now.quorate && state.isRevoted)) {
     x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: false }))
   }
+  x.emit(VotesCounted$({
+    kind: 'VotesCounted',
+    tally: Tally$({
+      votes: mapOf<NodeId, number>(now.members.items.map(n => [n, 1] as const)),
+      total: now.total,
+      quorum: now.quorum,
+      expected: now.expected,
+      favoured: null,
+    }),
+  }))
   x.emit(QuorumChanged$({
     kind: 'QuorumChanged',
     quorate: now.quorate,
@@ -1399,38 +1419,38 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 377, column: 8, text: 'config.general' },
-  /* 1 */ { kind: 'assign', file, line: 377, column: 25, text: 'ringVerdict := Some(now)', field: 'ringVerdict' },
-  /* 2 */ { kind: 'if', file, line: 378, column: 8, text: 'now.quorate and isRevoted' },
-  /* 3 */ { kind: 'assign', file, line: 420, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
-  /* 4 */ { kind: 'when', file, line: 431, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 5 */ { kind: 'if', file, line: 327, column: 8, text: 'config.joinsAtStart' },
-  /* 6 */ { kind: 'assign', file, line: 332, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 7 */ { kind: 'if', file, line: 336, column: 8, text: 'not config.general' },
-  /* 8 */ { kind: 'when', file, line: 339, column: 10, text: 'payload is GroupMcast(_, _, body, _) and config.general', reason: 'it is no message of a controller' },
-  /* 9 */ { kind: 'when', file, line: 339, column: 51, text: 'config.general', reason: 'it is no message of a controller' },
-  /* 10 */ { kind: 'when', file, line: 343, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 11 */ { kind: 'if', file, line: 344, column: 8, text: 'transitional' },
-  /* 12 */ { kind: 'when', file, line: 348, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 13 */ { kind: 'assign', file, line: 350, column: 5, text: 'current := ring', field: 'current' },
-  /* 14 */ { kind: 'assign', file, line: 351, column: 5, text: 'ringVerdict := None', field: 'ringVerdict' },
-  /* 15 */ { kind: 'if', file, line: 354, column: 8, text: 'ring.seq == 1' },
-  /* 16 */ { kind: 'when', file, line: 357, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 17 */ { kind: 'assign', file, line: 359, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 18 */ { kind: 'assign', file, line: 373, column: 5, text: 'isRevoted := not isRevoted', field: 'isRevoted' },
-  /* 19 */ { kind: 'if', file, line: 383, column: 8, text: 'config.general' },
-  /* 20 */ { kind: 'when', file, line: 391, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
-  /* 21 */ { kind: 'assign', file, line: 393, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
-  /* 22 */ { kind: 'if', file, line: 395, column: 8, text: 'not acts' },
-  /* 23 */ { kind: 'if', file, line: 399, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 24 */ { kind: 'if', file, line: 400, column: 10, text: 'config.general' },
-  /* 25 */ { kind: 'assign', file, line: 400, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
-  /* 26 */ { kind: 'if', file, line: 401, column: 10, text: 'config.lagging' },
-  /* 27 */ { kind: 'if', file, line: 402, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
-  /* 28 */ { kind: 'when', file, line: 414, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 29 */ { kind: 'when', file, line: 415, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
-  /* 30 */ { kind: 'if', file, line: 416, column: 8, text: 'config.slow' },
-  /* 31 */ { kind: 'if', file, line: 426, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'if', file, line: 378, column: 8, text: 'config.general' },
+  /* 1 */ { kind: 'assign', file, line: 378, column: 25, text: 'ringVerdict := Some(now)', field: 'ringVerdict' },
+  /* 2 */ { kind: 'if', file, line: 379, column: 8, text: 'now.quorate and isRevoted' },
+  /* 3 */ { kind: 'assign', file, line: 424, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 4 */ { kind: 'when', file, line: 435, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 5 */ { kind: 'if', file, line: 328, column: 8, text: 'config.joinsAtStart' },
+  /* 6 */ { kind: 'assign', file, line: 333, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 7 */ { kind: 'if', file, line: 337, column: 8, text: 'not config.general' },
+  /* 8 */ { kind: 'when', file, line: 340, column: 10, text: 'payload is GroupMcast(_, _, body, _) and config.general', reason: 'it is no message of a controller' },
+  /* 9 */ { kind: 'when', file, line: 340, column: 51, text: 'config.general', reason: 'it is no message of a controller' },
+  /* 10 */ { kind: 'when', file, line: 344, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 11 */ { kind: 'if', file, line: 345, column: 8, text: 'transitional' },
+  /* 12 */ { kind: 'when', file, line: 349, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 13 */ { kind: 'assign', file, line: 351, column: 5, text: 'current := ring', field: 'current' },
+  /* 14 */ { kind: 'assign', file, line: 352, column: 5, text: 'ringVerdict := None', field: 'ringVerdict' },
+  /* 15 */ { kind: 'if', file, line: 355, column: 8, text: 'ring.seq == 1' },
+  /* 16 */ { kind: 'when', file, line: 358, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 17 */ { kind: 'assign', file, line: 360, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 18 */ { kind: 'assign', file, line: 374, column: 5, text: 'isRevoted := not isRevoted', field: 'isRevoted' },
+  /* 19 */ { kind: 'if', file, line: 387, column: 8, text: 'config.general' },
+  /* 20 */ { kind: 'when', file, line: 395, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
+  /* 21 */ { kind: 'assign', file, line: 397, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 22 */ { kind: 'if', file, line: 399, column: 8, text: 'not acts' },
+  /* 23 */ { kind: 'if', file, line: 403, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 24 */ { kind: 'if', file, line: 404, column: 10, text: 'config.general' },
+  /* 25 */ { kind: 'assign', file, line: 404, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
+  /* 26 */ { kind: 'if', file, line: 405, column: 10, text: 'config.lagging' },
+  /* 27 */ { kind: 'if', file, line: 406, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
+  /* 28 */ { kind: 'when', file, line: 418, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 29 */ { kind: 'when', file, line: 419, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
+  /* 30 */ { kind: 'if', file, line: 420, column: 8, text: 'config.slow' },
+  /* 31 */ { kind: 'if', file, line: 430, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1460,6 +1480,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     | Kill
     | ReadyToExit,
   emits: QuorumsIntersect
+    | VotesCounted
     | QuorumChanged
     | FenceAgentResult
     | DaemonExited
@@ -1500,6 +1521,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   sends: [HereShape, RenewShape, CarryShape, ReadyShape, SwitchShape],
   emits: [
     QuorumsIntersectShape,
+    VotesCountedShape,
     QuorumChangedShape,
     FenceAgentResultShape,
     DaemonExitedShape,

@@ -31,7 +31,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../../src/core/reduce.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
@@ -55,6 +54,7 @@ import {
   PlannedShape,
   type Replica,
   ReplicaShape,
+  reportIn,
 } from '../../cluster/messages.ts'
 import { type NodeHistory, NodeHistoryShape } from '../../cluster/outcomes.ts'
 import { type Role, RoleShape, activated, deactivated, placesOf, withinLimit } from '../../cluster/properties.ts'
@@ -220,12 +220,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .with('Finished', () => (x, { body, at }) => onFinished(x, body as Finished, at))
     .with('Shoot', () => (x, { body, at }) => onCallFenceAgent(x, body as CallFenceAgent, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
-    .with('Announced', () => onlyFor(
-      'word',
-      ['Fenced', 'Ran', 'Relays', 'Brings'],
-      'the message ends no activity',
-      (x, { body, at }) => onAnnounced(x, body as Announced, at),
-    ))
+    .with('Announced', () => (x, { body, at }) => onAnnounced(x, body as Announced, at))
     .with('Obey', () => (x, { body, at }) => onApplyRequest(x, body as ApplyRequest, at))
     .with('ConfirmationDecided', () => (x, { body, at }) => onConfirmationDecided(x, body as ConfirmationDecided, at))
     .with('Regular', () => (x, { at }) => onRegular(x, at))
@@ -332,8 +327,8 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
         break matched
       }
     }
-    if (msg.kind === 'Brings') {
-      if (x.asked(35, has(state.unrecorded, from2))) {
+    {
+      if (x.asked(35, reportIn(msg) !== null && has(state.unrecorded, from2))) {
         presumeEnded(x)
         break matched
       }
@@ -564,7 +559,7 @@ const sitesOfRecordedActivity: readonly Site[] = [
   /* 32 */ { kind: 'where', file, line: 134, column: 37, text: 'done' },
   /* 33 */ { kind: 'where', file, line: 135, column: 37, text: 'from in unrecorded' },
   /* 34 */ { kind: 'where', file, line: 136, column: 44, text: 'satellite in unrecorded' },
-  /* 35 */ { kind: 'where', file, line: 137, column: 31, text: 'from in unrecorded' },
+  /* 35 */ { kind: 'where', file, line: 137, column: 15, text: 'reportIn(msg) != None and from in unrecorded' },
   /* 36 */ { kind: 'when', file, line: 150, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
   /* 37 */ { kind: 'assign', file, line: 155, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
   /* 38 */ { kind: 'assign', file, line: 161, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },

@@ -32,7 +32,10 @@ import {
 } from '../../cluster/replication/storage.ts'
 import { $hashes } from '../../hashes.ts'
 
-/** An edit that is too large for the reserve of a member whose disk is full (see `cluster/replication/storage`). */
+/**
+ * An edit that is too large for the reserve of a member whose disk is full, on a ring of protocol 10 (see
+ * `cluster/older-protocols/space-checks`).
+ */
 
 const file = 'spec/cluster/models/full-disk.mu'
 
@@ -41,7 +44,7 @@ export type Fill = Rec & { readonly kind: 'Fill' }
 export const FillShape: RecordShape = { kind: 'record', name: 'Fill', tag: true, fields: [] }
 
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
-const DiskChanged$ = maker<DiskChanged>('kind', 'full')
+const DiskChanged$ = maker<DiskChanged>('kind', 'full', 'failing', 'slow')
 const SpaceChecked$ = maker<SpaceChecked>('kind', 'request', 'enough')
 const StoredChecked$ = maker<StoredChecked>('kind', 'request', 'stored')
 
@@ -100,7 +103,7 @@ function onStart(x: SmallDiskWork): void {
 function onFill(x: SmallDiskWork): void {
   const { state } = x
   state.isFull = x.wrote(0, true)
-  x.emit(DiskChanged$({ kind: 'DiskChanged', full: true }))
+  x.emit(DiskChanged$({ kind: 'DiskChanged', full: true, failing: false, slow: false }))
 }
 
 function onSaveCib(x: SmallDiskWork, { stored }: SaveCib): void {
@@ -133,10 +136,10 @@ const settings: Settings<SmallDiskConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 26, column: 5, text: 'isFull := true', field: 'isFull' },
-  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'behind := isFull and now != storedAuthors', field: 'behind' },
-  /* 2 */ { kind: 'if', file, line: 32, column: 8, text: 'not behind' },
-  /* 3 */ { kind: 'assign', file, line: 32, column: 21, text: 'storedAuthors := now', field: 'storedAuthors' },
+  /* 0 */ { kind: 'assign', file, line: 27, column: 5, text: 'isFull := true', field: 'isFull' },
+  /* 1 */ { kind: 'assign', file, line: 32, column: 5, text: 'behind := isFull and now != storedAuthors', field: 'behind' },
+  /* 2 */ { kind: 'if', file, line: 33, column: 8, text: 'not behind' },
+  /* 3 */ { kind: 'assign', file, line: 33, column: 21, text: 'storedAuthors := now', field: 'storedAuthors' },
 ]
 
 const rules: Rules<SmallDiskConfig, SmallDiskState> = {

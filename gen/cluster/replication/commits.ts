@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import { keepPairs } from '../../../src/core/ops.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { type Rec, type SortedMap, maker } from '../../../src/core/value.ts'
+import { type Rec, type SortedMap, maker, same } from '../../../src/core/value.ts'
 import { type RequestKey, RequestKeyShape } from '../../cluster/replication/storage.ts'
 import { type CommitState, CommitStateShape, type Revision, RevisionShape, older } from '../../cluster/revisions.ts'
 
@@ -14,9 +14,9 @@ import { type CommitState, CommitStateShape, type Revision, RevisionShape, older
  * there, so an earlier removal of the ban must not appear afterwards. But the later ring cannot simply win: where quorums do not
  * intersect, it may lack an acknowledged change. The two cases are told apart as follows.
  *
- * Each member multicasts `RevisionStored` for a new revision. When all have, each stores it as *committed*, and only then sends `Applied`.
- * All members of a ring thus know that an acknowledged change is committed. A revision that is newer than every committed one is
- * *abandoned* if a later quorate ring has used another, or may have done so, and a new ring does not choose it.
+ * Each member multicasts `RevisionStored` for a new revision. When enough disks have it, each member of a quorate ring stores it as
+ * *committed*, and only then sends `RequestStored`. The disks that acknowledge a change thus show that it is committed. A revision that is
+ * newer than every committed one is *abandoned* if a later quorate ring has used another, or may have done so. A new ring does not choose it.
  *
  * cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
  */
@@ -26,7 +26,7 @@ export type CommitStateLoaded = Rec & { readonly kind: 'CommitStateLoaded'; read
 
 export type SaveCommitState = Rec & { readonly kind: 'SaveCommitState'; readonly commit: CommitState | null }
 
-/** An applied request whose `Applied` waits until `revision` is committed. */
+/** An applied request whose confirmation waits until `revision` is committed. */
 export type Uncommitted = Rec & { readonly request: RequestKey; readonly revision: Revision }
 
 export const CommitStateLoadedShape: RecordShape = {
@@ -60,4 +60,14 @@ export function presumedCommitted(revision: Revision): CommitState {
 /** The members that have every committed revision, or one that wins against it. */
 export function upToDate(states: SortedMap<NodeId, CommitState>): SortedMap<NodeId, CommitState> {
   return keepPairs(states, (n, one) => !states.values.some(other => older(one.revision, other.committed)))
+}
+
+/**
+ * Whether a member may have forgotten a later ring that did without the uncommitted revision of `one`. That is no reason to undo a
+ * revision which a later ring is known to have used, unless it lacks a committed one.
+ */
+export function mayHaveReplaced(other: CommitState, one: CommitState): boolean {
+  return other.restored &&
+    older(other.revision, one.revision) &&
+    (one.usedOn <= one.revision.ring.seq || !same(other.revision, one.committed))
 }

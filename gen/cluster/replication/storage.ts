@@ -1,39 +1,40 @@
 // Written by `npm run gen` from spec/cluster/replication/storage.mu. Do not edit.
 
 import type { NodeId } from '../../../src/core/machine.ts'
+import { emptySet, keepKeys, keysOf, size, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import type { Rec } from '../../../src/core/value.ts'
+import type { Rec, SortedSet } from '../../../src/core/value.ts'
 import type { ClusterRequest } from '../../cluster/messages.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
+import type { Tally } from '../../votequorum/messages.ts'
 
 /**
- * Changes of the configuration while a member's disk is full. A failing disk counts as a full one without a reserve.
+ * Decides whose disks a request waits for.
  *
- * A node with a full disk keeps running. It stores its state in a preallocated reserve, which also has space for small edits. Before a
- * large edit, and before any edit while a disk is known to be full, the sender asks all members whether they can store it
- * (`SpaceWanted`). If one cannot, the edit is refused without being sent.
+ * A request is acknowledged once all members have applied it, and members with a quorum of the votes have stored it. Every later
+ * quorum then includes one of those disks. If they are fewer than two, or no majority, another quorum may have none of them, as in a
+ * pair. The request then also waits for every healthy disk, but for no sick one.
  *
- * A configuration may still not fit: the disk can fill up after that check, and a new ring can bring a newer CIB. The member then holds
- * the configuration only in memory, and answers changes with `NotStored` instead of `Applied`, so that they are not acknowledged.
+ * A member with a sick disk keeps running, and holds the configuration in memory until its disk takes it. An edit is refused without
+ * being sent if the disks that still take writes are no quorum.
  *
- * `DiskFills` and `DiskIsFull` (cluster/models/full-disk) check that every member has stored an acknowledged edit
- * (`acknowledgedIsStored`), that a refused one has no effect (`refusedHadNoEffect`), and that one which cannot fit is never applied
- * (`neverOnlyInMemory`).
+ * cluster/models/sick-disks checks that no later quorum misses an acknowledged change (`neverMissed`), that a healthy pair has two copies
+ * (`twoCopies`), and that one sick disk holds up nothing (`acknowledged`).
  */
+
+const file = 'spec/cluster/replication/storage.mu'
+const { int, sum } = partialOps(file)
 
 /** Identifies a request on one ring. */
 export type RequestKey = Rec & { readonly ring: Ring; readonly asker: NodeId; readonly id: number }
 
-/** From the runtime: this node's disk has become full, or has space again. */
-export type DiskChanged = Rec & { readonly kind: 'DiskChanged'; readonly full: boolean }
-
-/** Asks the runtime whether it could store a configuration that is larger by `bytes`. */
-export type CheckSpace = Rec & { readonly kind: 'CheckSpace'; readonly request: RequestKey; readonly bytes: number }
-
-export type SpaceChecked = Rec & {
-  readonly kind: 'SpaceChecked'
-  readonly request: RequestKey
-  readonly enough: boolean
+/** From the runtime, at each change. `full` is also true for a `failing` disk, which takes no writes at all. */
+export type DiskChanged = Rec & {
+  readonly kind: 'DiskChanged'
+  readonly full: boolean
+  readonly failing: boolean
+  readonly slow: boolean
 }
 
 /** Asks the runtime whether the current configuration is on disk. The answer waits for a save in progress. */
@@ -45,8 +46,18 @@ export type StoredChecked = Rec & {
   readonly stored: boolean
 }
 
+/** In older protocols: asks the runtime whether it could store a configuration that is larger by `bytes`. */
+export type CheckSpace = Rec & { readonly kind: 'CheckSpace'; readonly request: RequestKey; readonly bytes: number }
+
+export type SpaceChecked = Rec & {
+  readonly kind: 'SpaceChecked'
+  readonly request: RequestKey
+  readonly enough: boolean
+}
+
 /**
- * Comes before the `RequestAnswered` to a change for which the disk of `node` has no space. `refused`: it will never take effect.
+ * Comes before the `RequestAnswered` to a change that too few disks can store, one of which is that of `node`. `refused`: it will
+ * never take effect.
  */
 export type NoSpace = Rec & {
   readonly kind: 'NoSpace'
@@ -70,21 +81,11 @@ export const DiskChangedShape: RecordShape = {
   kind: 'record',
   name: 'DiskChanged',
   tag: true,
-  fields: [{ name: 'full', shape: { kind: 'bool' } }],
-}
-
-export const CheckSpaceShape: RecordShape = {
-  kind: 'record',
-  name: 'CheckSpace',
-  tag: true,
-  fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'bytes', shape: { kind: 'int' } }],
-}
-
-export const SpaceCheckedShape: RecordShape = {
-  kind: 'record',
-  name: 'SpaceChecked',
-  tag: true,
-  fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'enough', shape: { kind: 'bool' } }],
+  fields: [
+    { name: 'full', shape: { kind: 'bool' } },
+    { name: 'failing', shape: { kind: 'bool' } },
+    { name: 'slow', shape: { kind: 'bool' } },
+  ],
 }
 
 export const CheckStoredShape: RecordShape = {
@@ -99,6 +100,20 @@ export const StoredCheckedShape: RecordShape = {
   name: 'StoredChecked',
   tag: true,
   fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'stored', shape: { kind: 'bool' } }],
+}
+
+export const CheckSpaceShape: RecordShape = {
+  kind: 'record',
+  name: 'CheckSpace',
+  tag: true,
+  fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'bytes', shape: { kind: 'int' } }],
+}
+
+export const SpaceCheckedShape: RecordShape = {
+  kind: 'record',
+  name: 'SpaceChecked',
+  tag: true,
+  fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'enough', shape: { kind: 'bool' } }],
 }
 
 export const NoSpaceShape: RecordShape = {
@@ -117,4 +132,16 @@ export const largestUncheckedEdit: number = 16384
 
 export function changesConfiguration(order: ClusterRequest): boolean {
   return order.kind === 'Revise' || order.kind === 'Configure' || order.kind === 'SetStandby'
+}
+
+export function votesIn(tally: Tally, some: SortedSet<NodeId>): number {
+  return sum(keepKeys(tally.votes, some).values, '38:50')
+}
+
+/** Whether these members would have quorum without the others. */
+export function isQuorumOf(tally: Tally, some: SortedSet<NodeId>): boolean {
+  const left = int(tally.total - votesIn(tally, without(keysOf(tally.votes), some)), '42:14')
+  return size(some) !== 0 &&
+    (left >= Math.min(tally.quorum, tally.total) ||
+      int(2 * left, '47:14') === tally.expected && some.items.some(n => n === tally.favoured))
 }

@@ -1,15 +1,15 @@
 /// Passes each start, promotion and migration through `cluster/gate`, and keeps the gate's memory.
 
+use policy/cib: Cib
 use policy/ocf: taskMigrateTo
 use policy/state: stopped
+use cluster/gate/memory: rememberDoubts, GateMemory, emptyMemory, rememberOperation
 use cluster/gate: ActivationRefused, GateView, Refusal, isActivation, refusalOf, stopDueBeforeUnfencing
 use cluster/gate/limits: recoverableRole
-use cluster/gate/memory: GateMemory, emptyMemory, rememberOperation
-use cluster/messages: Announce, nodesBeingRebooted, withTransientAttributes
+use cluster/messages: nodesBeingRebooted, withTransientAttributes
 use cluster/migration: Route
 use cluster/outcomes: Job
 use cluster/planner/replanning: maxRetriesAfterRefusal, replansAtRefusal
-use cluster/progress: indexOf
 use cluster/steps: withSuccessors
 use cluster/versions: gateProtocol, rolesProtocol
 
@@ -17,16 +17,17 @@ type RefusedAction = { node: Node, job: Job, refusal: Refusal }
 
 part of Controller {
   state {
-    /// This daemon has been in a quorate ring.
-    hadQuorum: bool = false
-    /// The members that have sent `NeverQuorate` on this ring, until it has quorum.
+    /// Replicated. The members whose daemons have never had quorum, until this ring has it.
     neverQuorate: set<Node> = {}
+    /// Local. This daemon has been in a quorate ring.
+    hadQuorum: bool = false
   }
   state in Acting {
+    /// Replicated. What the gate has to know of earlier transitions on this ring (see `cluster/gate/memory`).
     memory: GateMemory = emptyMemory
-    /// The steps of the current transition that the gate has refused.
+    /// Replicated. The steps of the current transition that the gate has refused.
     refusals: list<RefusedAction> = []
-    /// How many transitions with a refusal have directly preceded this one.
+    /// Replicated. How many transitions with a refusal have directly preceded this one.
     retriesAfterRefusal: int = 0
   }
 
@@ -73,8 +74,9 @@ part of Controller {
   /// Removes a refused step and those that wait for it. The rest of the transition continues.
   routine dropRefused(id: int, action: RefusedAction) {
     refusals := append(refusals, action)
-    steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }
-    index := indexOf(steps)
+    replaceSteps(
+      steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }
+    )
     arrange(replansAtRefusal(steps, retriesAfterRefusal))
   }
 
@@ -85,10 +87,18 @@ part of Controller {
     refusals := []
   }
 
-  routine reportIfNeverQuorate() {
-    when ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped
-      else "the gate does not need to know"
-    emit Announce(msg: NeverQuorate(ring))
+  routine keepMemory(now: GateMemory) { memory := now }
+  routine rememberErased(name: text, h: int) {
+    memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }
+  }
+  routine rememberMigrations(cib: Cib) { rememberDoubts(memory, cib, doubted, members) }
+
+  /// The gate needs to know that only if a partition without quorum may recover resources.
+  fn isNeverQuorate(): bool = not hadQuorum and recoverableRole(replica.cluster.cib) > stopped
+  routine setNeverQuorate(nodes: set<Node>) { neverQuorate := nodes }
+  routine noteQuorum() {
+    hadQuorum := true
+    neverQuorate := {}
   }
 
   /// Begins an action as if the scheduler had put it at this point of its graph.

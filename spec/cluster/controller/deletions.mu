@@ -4,12 +4,12 @@
 /// merge their records on a new ring. A ring before `deletionProtocol` plans without them.
 
 use policy/cib: Cib, Deletion
-use cluster/deletions: deletionsBetween, stillDeleted, unfinished, withDeletions, withLaterSuccessors
-use cluster/messages: Announce
+use cluster/deletions: deletionsBetween, stillDeleted, unfinished, withLaterSuccessors
 use cluster/versions: deletionProtocol, successorsProtocol
 
 part of Controller {
   durable {
+    /// Replicated.
     deletions: set<Deletion> = {}
   }
 
@@ -21,18 +21,14 @@ part of Controller {
     shareDeletions()
   }
 
-  routine reportDeletions() {
-    when deletions != {} and ringProtocol >= deletionProtocol else "there is nothing to report"
-    emit Announce(msg: DeletionsKnown(ring, deletions: deletions))
+  routine addDeletions(known: set<Deletion>) {
+    if known != {} { deletions := deletions + known }
   }
 
   /// Puts the records into the replica, where the planner and the status find them.
   routine shareDeletions() {
     deletions := stillDeleted(deletions, replica.cluster.cib)
-    replica.cluster.cib := withDeletions(
-      replica.cluster.cib,
-      if ringProtocol >= deletionProtocol then deletions else {}
-    )
+    setDeletions(if ringProtocol >= deletionProtocol then deletions else {})
   }
 
   routine forgetFinishedDeletions() {

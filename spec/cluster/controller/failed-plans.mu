@@ -6,7 +6,7 @@
 
 use cluster/messages: Announce, FallbackBegun, PlanFailed
 use cluster/planner: PlanInput, TransitionPlan, planTransition
-use cluster/planner/fallback: barredWithoutPlan, fallbackSteps
+use cluster/planner/fallback: fallbackSteps
 use cluster/steps: hostOf, taskOf
 use cluster/versions: fallbackProtocol
 
@@ -14,13 +14,13 @@ type PlanOutcome = Computed(plan: TransitionPlan) | Thrown(error: text)
 
 part of Controller {
   state {
-    /// This member's last attempt to plan has failed.
-    planFailed: bool = false
-    /// The members that have reported on this ring that they cannot plan.
+    /// Replicated. The members that have reported on this ring that they cannot plan.
     unableToPlan: set<Node> = {}
+    /// Local. This member's last attempt to plan has failed.
+    planFailed: bool = false
   }
   state in Acting {
-    /// The steps are the fallback's. Like the probes for a migration, they belong to no graph, but they settle no doubt.
+    /// Replicated. The steps are the fallback's. Like the probes for a migration, they belong to no graph, but they settle no doubt.
     followsFallback: bool = false
   }
 
@@ -51,12 +51,8 @@ part of Controller {
     return None
   }
 
-  routine reportIfUnableToPlan() {
-    if planFailed and ringProtocol >= fallbackProtocol {
-      emit Announce(msg: CanPlan(ring, able: false))
-    }
-  }
-
+  routine noteFallback(isFallback: bool) { followsFallback := isFallback }
+  routine forgetPlanners() { unableToPlan := {} }
   routine notePlanner(node: Node, able: bool) {
     unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }
     if phase == Acting { abortTransition("a member can plan again") }
@@ -64,19 +60,14 @@ part of Controller {
 
   routine beginFallback(input: PlanInput) {
     beginSteps(fallbackSteps(input), true)
-    // Only a plan probes for the arrival of a migration, and shows that a ticket can be handed over.
-    exposed := doubted != {}
-    vacant := { ticket: false for ticket in keys(vacant) }
-    routes := {}
-    unabortableSteps := {}
-    delays := {}
-    nextExpiry := None
+    suspendMigrations()
+    doubtVacancies()
+    forgetExpiry()
     rearrange([])
-    partial := input.urgent or exists _, s in steps: taskOf(s) != ""
-    barred := match place() {
-      None => { r.name for r in replica.cluster.cib.resources }
-      Some(h) => barredWithoutPlan(replica.cluster.cib, h)
+    if input.urgent or exists _, s in steps: taskOf(s) != "" {
+      arrange([ReplanAfterActions("the fallback is no whole plan")])
     }
+    prepareFencing(None)
     emit FallbackBegun(fenced: { nodeAt(hostOf(s) ?? 0) for _, s in steps & index.fences })
   }
 }

@@ -18,11 +18,12 @@ const renewalDelay: duration = 1s
 
 part of Controller {
   state in Acting {
-    /// For each other member, the digests that it has yet to send, oldest first.
+    /// Local. For each other member, the digests that it has yet to send, oldest first.
     expectedDigests: map<Node, list<text>> = {}
-    /// The first member whose digest differed.
+    /// Local. The first member whose digest differed from that of this member.
     dissenter: Node? = None
   }
+
   timer ringRenewal = renewalDelay
 
   /// The fallback must differ from a plan with the same steps, because the members would go on differently. A marker sees to that.

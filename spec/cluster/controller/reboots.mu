@@ -8,6 +8,11 @@ use cluster/fencer: RebootBegan, RebootSettled, SwitchedOffLate
 use cluster/messages: Announce, nodesBeingRebooted
 
 part of Controller {
+  state {
+    /// Local. The nodes that this node's fencer may be rebooting, each with the sequence number of the ring on which it called the device.
+    rebooting: map<Node, int> = {}
+  }
+
   on RebootBegan(node) { rebooting[node] := ring.seq }
   on SwitchedOffLate(node) {
     when node in rebooting and node in members else "no reboot of a member awaits confirmation"
@@ -25,6 +30,6 @@ part of Controller {
   }
   routine endReboot(node: Node, fencer: Node) {
     if node in nodesBeingRebooted(reports) { abortTransition("a member may run resources again") }
-    reports[fencer].rebooting := reports[fencer].rebooting - { node }
+    amendRebooting(fencer, node)
   }
 }

@@ -7,9 +7,13 @@ use cluster/versions: gateProtocol
 
 part of Controller {
   state in Acting {
-    /// It lasts until the pause ends, the configuration changes or the recheck interval is over.
+    /// Replicated. Another transition must follow this one, for example because it has only the urgent steps after the loss of a ticket.
+    partial: bool = false
+    /// Replicated. The nodes that wait after a failed promotion, until the pause ends, the configuration changes or the recheck interval is
+    /// over.
     pausedPromotions: PausedPromotions = {}
   }
+
   timer replanPause as "promotionPause" = 1s
 
   routine arrange(replans: list<Replan>) {
@@ -42,8 +46,9 @@ part of Controller {
     when phase == Acting else "a new ring gets a transition anyway"
     emit Announce(msg: PauseOver)
   }
+  routine resumePromotions() { pausedPromotions := {} }
   routine endPause() {
-    pausedPromotions := {}
+    resumePromotions()
     arrange([ReplanAfterActions("a pause has ended")])
   }
 }

@@ -4,19 +4,22 @@
 /// transition.
 
 use policy/ocf: taskAsyncmon
+use cluster/attribute-values: AttributeValue
 use cluster/calendar: datedParameters
 use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, jobFor, withOutdatedParameters
-use cluster/fence-levels: barredOn
 use cluster/peers: asOnline, isClean, withNodeHistory
-use cluster/planner/fallback: barredWithoutPlan
-use cluster/progress: indexOf
 use cluster/restarts: changesPromotionScores, hostsWithChanges, restartsUnderWay
-use cluster/steps: withHostsRemapped, runScheduler
-use cluster/cleanup: CleanupRequest, afterCleanup, inactiveAndManagedAgain, resourcesOf, withStoppedInDoubt
+use cluster/steps: withHostsRemapped
+use cluster/cleanup: inactiveAndManagedAgain
 use cluster/versions: identityProtocol
-use cluster/messages: Cluster, Reconfigured, ApplyRequest, TicketsChanged, AttributesChanged, FencingOrdered
+use cluster/messages: Cluster, Reconfigured, ApplyRequest, TicketsChanged, AttributesChanged
 
 part of Controller {
+  state {
+    /// Replicated. The latest transient attributes from `AttributesChanged`.
+    attributes: map<Node, map<text, AttributeValue>> = {}
+  }
+
   on ApplyRequest(order, from) in Acting {
     match order {
       RequestShutdown => beginShutdown(from)
@@ -39,35 +42,6 @@ part of Controller {
 
   ignore ApplyRequest in Waiting because "requests are applied only while the controller serves"
 
-  /// Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
-  /// because the current transition may be missing or aborted.
-  routine orderFencing(node: Node, action: text, origin: Node, undelayed: bool) {
-    let unusable = match place() {
-      Some(h) where armed(planPause) => barredWithoutPlan(replica.cluster.cib, h)
-      Some(h) =>
-        attempt(barredOn(runScheduler(replica.cluster.cib).work, h)) ?? barredWithoutPlan(replica.cluster.cib, h)
-      None => { r.name for r in replica.cluster.cib.resources }
-    }
-    let request = requestFor(
-      replica.cluster.hosts[node],
-      action
-    ) with { delay: 0, barred: unusable, undelayed: undelayed, restoring: action == "on" }
-    emit FencingOrdered(node, request: request, origin: origin)
-  }
-
-  routine cleanUp(cleanup: CleanupRequest) {
-    let names = resourcesOf(cleanup, replica.cluster.cib)
-    let nodes = { n for n in online() where cleanup.node ?? n == n }
-    unlockRefreshed(cleanup, names)
-    if self in nodes { own := afterCleanup(own, cleanup, names) }
-    for _, h in replica.cluster.hosts & nodes {
-      let cleaned = afterCleanup(hostHistory(h), cleanup, names)
-      if cleaned != hostHistory(h) { abortTransition("a resource was cleaned up") }
-      setHostHistory(h, cleaned)
-      commandSatellite(h, ApplyCleanup(cleanup, names: names))
-    }
-  }
-
   /// The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
   routine failResource(resource: text, host: int) {
     for history in [
@@ -78,16 +52,10 @@ part of Controller {
     abortTransition("an operator has reported a failure")
   }
 
-  /// Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
-  routine trackTicketStop(ticket: text, leaving: bool) {
-    when leaving != (ticket in keys(vacant)) else "the value is unchanged"
-    vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }
-    abortTransition("a ticket was granted, revoked or put on standby")
-  }
-
-  on TicketsChanged(tickets) {
+  on TicketsChanged(tickets, timed) {
+    noteGrants(timed)
     if tickets != replica.cluster.cib.tickets { abortTransition("the tickets have changed") }
-    replica.cluster.cib.tickets := tickets
+    setTickets(tickets)
     if phase == Acting { afterEvent() }
   }
 
@@ -100,8 +68,7 @@ part of Controller {
       if changesPromotionScores(before, written) then {}
       else if aborted then restarting
       else restartsUnderWay(steps, hostsWithChanges(replica.cluster, before, written))
-    abortTransition("the transient attributes have changed")
-    restarting := completing
+    abortExcept(completing, "the transient attributes have changed")
     afterEvent()
   }
 
@@ -118,29 +85,20 @@ part of Controller {
     // The new configuration may ignore quorum.
     if not quorate { recordMembers() }
     when phase == Acting else "the configuration changes only while the controller acts"
-    roles := roles & (keys(cluster.hosts) + members)
+    keepRoles(keys(cluster.hosts) + members)
     // A member may have entered the CIB, and `on-fail` may have changed.
     reconcileRoles(keys(cluster.hosts))
     probeAgain(attempt(inactiveAndManagedAgain(before, replica.cluster.cib)) ?? { r.name for r in before.resources })
     // Record in the replica the probes that each member now starts in `probeInherited`.
     for n, h in cluster.hosts & keys(reports) {
       for job in { j for j in reports[n].unprobed where j.name in changed or not isConfigured(j, cluster.cib) } {
-        reports[n].unprobed := reports[n].unprobed - { job }
+        noteProbed(h, job)
         setHostHistory(h, withOutdatedParameters(withPendingOperation(hostHistory(h), job), { job.name }))
       }
     }
     probeInherited()
     awaitSatellites(changed != {})
     afterEvent()
-  }
-
-  /// Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
-  routine probeAgain(names: set<text>) {
-    when names != {} else "no resource is in doubt"
-    own := withStoppedInDoubt(own, names)
-    for _, h in replica.cluster.hosts & members {
-      setHostHistory(h, withStoppedInDoubt(hostHistory(h), names))
-    }
   }
 
   /// Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
@@ -155,8 +113,8 @@ part of Controller {
 
   /// Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
   routine configure(given: Cluster, changed: set<text>) {
-    own := withOutdatedParameters(own, changed)
-    inherited := { job: was or job.name in changed for job, was in inherited }
+    outdateOwn(changed)
+    outdateInherited(changed)
     let before = replica.cluster
     var cib = given.cib with {
       now: before.cib.now,
@@ -177,12 +135,11 @@ part of Controller {
     }
     cib.coordinator := get(given.hosts, first(members) ?? self)
     if given.hosts != before.hosts {
-      steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })
-      index := indexOf(steps)
+      replaceSteps(withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) }))
     }
     abortTransition("the configuration has changed")
-    pausedPromotions := {}
-    replica.cluster := given with { cib: atClusterTime(cib) }
+    resumePromotions()
+    setCluster(given with { cib: cib })
     recordDeletions(before.cib, changed)
   }
 }

@@ -3,6 +3,7 @@
 /// On a ring before `rolesProtocol`, nothing depends on the records. A member still keeps its own, for the first ring that does.
 
 use policy/state: started
+use cluster/messages: noKnowledge, RoleConfirmation, ringNodesOf
 use cluster/cleanup: instanceOf
 use cluster/gate: TicketHeldBack
 use cluster/gate/confirmation: ConfirmationDecided, applyConfirmation, instancesLoweredBy, objectionTo
@@ -11,19 +12,16 @@ use cluster/gate/memory: Slot
 use cluster/gate/role-reports: RoleReport, rolesOfAbsent, rolesOfMember
 use cluster/gate/roles: ActiveSinceBoot, RoleTable, afterBeginning, afterDelivery, afterHistory, expectingArrival,
   instanceIn, leftActive, recordOf, recordedHolders, setRecord
-use cluster/gate/unproven: RolesDropped, holdersOfTicket, unprovenHolders
-use cluster/messages: Announce, RoleConfirmation, ringNodesOf
+use cluster/gate/unproven: holdersOfTicket
 use cluster/outcomes: AgentResult, Job, cancelsMonitors, historyOf, outcome
 use cluster/peers: isOnline
 use cluster/versions: rolesProtocol
 
 part of Controller {
   state {
-    /// Fence devices end with their daemon, and have no records.
+    /// Replicated. For each node and instance, the highest role that it may have. Fence devices end with their daemon, and have no records.
     roles: RoleTable = {}
-    /// The `RolesKnown` messages on a new ring, until `buildStatus`.
-    roleReports: map<Node, RoleReport> = {}
-    /// `ResetUnproven` has come, and the other members may know of roles on this node that its state folder lacks.
+    /// Local. `ResetUnproven` has come, and the other members may know of roles on this node that its state folder lacks.
     mayHaveForgotten: bool = false
   }
 
@@ -67,25 +65,21 @@ part of Controller {
     }
   }
 
-  routine reportRoles() {
-    when config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)
-      else "there is nothing to report"
-    emit Announce(msg: RolesKnown(ring, report: RoleReport(roles: roles, mayHaveForgotten: mayHaveForgotten)))
-  }
+  /// A fenced node runs nothing.
+  routine dropRoles(nodes: set<Node>) { roles := roles - nodes }
+  routine keepRoles(nodes: set<Node>) { roles := roles & nodes }
+  routine doubtOwnRoles() { mayHaveForgotten := true }
 
-  /// The members of an older ring must plan alike, so they cannot refuse what its oldest member admits.
-  routine reportDroppedRoles() {
-    for name, nodes in unprovenHolders(replica.cluster, roles) {
-      emit RolesDropped(resource: name, nodes: nodes)
-    }
-  }
+  fn roleReport(): RoleReport =
+    if config.carriesRoles then RoleReport(roles: roles, mayHaveForgotten: mayHaveForgotten) else noKnowledge.roles
 
   routine mergeRoles() {
     if ringProtocol >= rolesProtocol {
+      let reported = { n: known.roles for n, known in knowledge }
       let merged =
-        { n: rolesOfMember(roleReports, n, doubted) for n in members }
+        { n: rolesOfMember(reported, n, doubted) for n in members }
           + {
-            n: rolesOfAbsent(roleReports, n, { sender: r.absences[n] for sender, r in reports where n in r.absences })
+            n: rolesOfAbsent(reported, n, { sender: r.absences[n] for sender, r in reports where n in r.absences })
             for n in keys(replica.cluster.hosts) - members
           }
       roles := { n: records for n, records in merged where records != {} }
@@ -95,7 +89,6 @@ part of Controller {
     if ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh {
       mayHaveForgotten := false
     }
-    roleReports := {}
     reconcileRoles(keys(replica.cluster.hosts))
   }
 

@@ -15,9 +15,18 @@ use cluster/peers: asLost, isClean, isOnline, asOnline
 use cluster/remote-messages: Directive
 use cluster/steps: hostOf
 use cluster/messages: SatellitesExpected, CommandSatellite, GraceRenewed, RemoteFound, RemoteLost, RemoteResult,
-  RemoteShutdownRequested, RemotesSeen, Proceed, satellitesOf
+  RemoteShutdownRequested, Proceed, satellitesOf
 
 part of Controller {
+  state in Acting {
+    /// Replicated. The node id of each host that is a satellite.
+    remotes: map<int, Node> = {}
+    /// Replicated. Transitions are suspended until `Proceed`, because the state of some satellites is not settled.
+    awaitingSatellites as "held": bool = false
+    /// Replicated. Satellites in their grace period, without which transitions continue.
+    inGracePeriod as "unheard": set<Node> = {}
+  }
+
   /// The members and the online satellites.
   fn online(): set<Node> = members + { n for h, n in remotes where isOnline(replica.cluster.cib.nodes[h]) }
 
@@ -61,11 +70,11 @@ part of Controller {
   /// fencing steps are finished and the request to fence it is withdrawn.
   on RemoteFound(node, own: theirs) in Acting {
     let h = replica.cluster.hosts[node]
-    replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)
+    setHostState(h, asOnline(replica.cluster.cib.nodes[h], theirs))
     reconcileRoles({ node })
     finish({ id for id, s in steps & index.fences where hostOf(s) == Some(h) })
     requestFencing(fencing - { node })
-    fenced := fenced - { node }
+    forgetFenced(node)
     emit Reappeared(node)
     awaitingSatellites := true
     abortTransition("a satellite has reported its state")
@@ -79,18 +88,12 @@ part of Controller {
     if ringProtocol >= gateProtocol {
       setHostHistory(h, withTransientValue(hostHistory(h), "shutdown", None))
     }
-    replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])
+    setHostState(h, asLost(replica.cluster.cib.nodes[h]))
     for _, ids in index.flying {
       if hostOf(steps[min(ids)]) == Some(h) { finish(ids) }
     }
     awaitingSatellites := true
     abortTransition("a satellite was lost")
-  }
-
-  /// Stores on disk that these satellites may start resources on this ring, which invalidates any older belief that they are clean.
-  on RemotesSeen(nodes) in Acting {
-    seen := seen + { n: ring.seq for n in nodes }
-    asOf := asOf + { n: ring.seq for n in nodes }
   }
 
   on RemoteResult(node, job, ending) in Acting {

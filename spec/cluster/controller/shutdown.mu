@@ -5,11 +5,18 @@
 /// blocked, the timer `escalation` makes the daemon exit uncleanly.
 
 use policy/values: durationValue
-use cluster/outcomes: withTransientValue
-use cluster/peers: activeIn
-use cluster/messages: SubmitRequest, RequestAnswered, ShutdownEscalated, Drain, booleanValue, shutdownBarrierId
+use cluster/messages: Departing, SubmitRequest, RequestAnswered, ShutdownEscalated, Drain, shutdownBarrierId
+use cluster/peers: asShutDown, activeIn
 
 part of Controller {
+  state {
+    /// Local. The transition has completed this node's shutdown.
+    released: bool = false
+  }
+
+  /// The shutdown timeout, like Pacemaker's `shutdown-escalation`.
+  timer escalation = config.parting
+
   /// The `shutdown-escalation` property. A value that leaves no time for a stop counts as the default.
   fn patience(): duration {
     let given = durationValue(settings(), "shutdown-escalation", 0)
@@ -26,10 +33,9 @@ part of Controller {
     match get(replica.cluster.hosts, node) {
       None => if node == self { emit Drain }
       Some(h) => {
-        setHostHistory(h, withTransientValue(hostHistory(h), "shutdown", Some(booleanValue(true))))
+        markShutdown(h)
         abortTransition("a node has asked to shut down")
         when node == self else "another node shuts down"
-        own := withTransientValue(own, "shutdown", Some(booleanValue(true)))
         arm escalation for patience()
       }
     }
@@ -50,5 +56,22 @@ part of Controller {
     when id == shutdownBarrierId else "the answer is for the runtime"
     cancel escalation
     emit Drain
+  }
+
+  /// The step `ShutDownNode`. While a migration may still arrive, the node cannot claim to run nothing. It then leaves uncleanly, and
+  /// will be fenced.
+  routine completeShutdown(h: int) {
+    if exposed {
+      when Some(h) == place() else "another node leaves"
+      emit ShutdownEscalated
+      emit Drain
+      return
+    }
+    setHostState(h, asShutDown(replica.cluster.cib.nodes[h]))
+    commandSatellite(h, Dismiss)
+    when Some(h) == place() else "another node leaves"
+    released := true
+    emit Departing(vacant: activeIn(own) == [] and inherited == {} and holdersAmong({ self }) == {})
+    emit SubmitRequest(id: shutdownBarrierId, order: Barrier)
   }
 }

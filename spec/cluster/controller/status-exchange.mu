@@ -1,31 +1,64 @@
 /// The controller's exchange of status on a new ring, which replaces Pacemaker's join protocol.
 ///
-/// A membership change suspends the controller. Once the configuration is synchronised, each member multicasts a `StateReport`. When
+/// A membership change suspends the controller. Once the configuration is synchronised, each member multicasts a `StatusReport`. When
 /// the last report is delivered, every member builds the same status section from the reports, and begins to act.
 ///
-/// `cluster/controller` declares the state, and `MemberStatus` in `cluster/messages` describes the fields of a report. The *replica* is
+/// `MemberStatus` in `cluster/messages` describes the fields of a report. The *replica* is
 /// this member's copy of the CIB with status, and `cluster.hosts` maps each node id to its index `h` in that CIB. A *satellite* is a node
 /// outside the ring, comparable to a Pacemaker Remote node.
 
-use totem/types: Regular, Transitional
+use totem/types: Ring, Regular, Transitional
 use votequorum/messages: QuorumChanged
-use cluster/calendar: datedParameters
-use cluster/outcomes: emptyHistory, isConfigured, withPendingOperation, withOutdatedParameters
-use cluster/gate/memory: rememberDoubts
-use cluster/migration: migratable
 use policy/unpack/options: usesUnfencing
-use cluster/rejoining: ResetUnproven, withProbeFirst, asSurvivor, doubtfulSurvivors, fencedSurvivors
-use cluster/versions: unfencingProtocol
 use groups/view-filter-messages: NodesDown
-use cluster/peers: absenceOf, isClean, fromAbsences, asShutDown, asFenced, asOnline
-use cluster/messages: SequenceNumber, Replica, MemberStatus, Announce, Synchronized, Serving, Execute,
-  SatellitesSupported, StateSetAside, satellitesOf, ringNodesOf
+use cluster/messages: Carryover, Knowledge, ProtocolAgreed, MemberStatus, Announce, Synchronized, Serving,
+  SatellitesSupported, satellitesOf, ringNodesOf
+use cluster/outcomes: AgentResult, Job, sameResource, emptyHistory, withPendingOperation
+use cluster/peers: Absence, absenceOf, isClean, fromAbsences, asShutDown, asOnline
+use cluster/versions: oneReportProtocol, protocolVersion, unfencingProtocol
+use cluster/calendar: datedParameters
+use cluster/rejoining: withProbeFirst, asSurvivor, doubtfulSurvivors, fencedSurvivors
 
 part of Controller {
+  state {
+    /// Replicated. The current ring.
+    ring: Ring = Ring(rep: self, seq: 0)
+    /// Replicated. The members of that ring. It is empty during a transitional configuration.
+    members: set<Node> = {}
+    /// Replicated. The version of the controllers' protocol that the current ring uses.
+    ringProtocol: int = protocolVersion
+    /// Replicated. The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see
+    /// `withoutConsumedFields`).
+    reports: map<Node, MemberStatus> = {}
+    /// Replicated. The rest of those reports, until `buildStatus`.
+    knowledge: map<Node, Knowledge> = {}
+    /// Local. The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
+    quorate: bool = false
+    /// Local. This daemon has not yet been part of a cluster that has finished its startup wait for absent nodes (see `joining`).
+    fresh: bool = true
+    /// Local. The sequence number of this daemon's first ring with other nodes, or 0. It identifies the incarnation.
+    since: int = 0
+  }
+  state in Acting {
+    /// Replicated. The cluster is starting, and computes no transition until all nodes have joined or `StartupTimeout` is delivered.
+    awaitingNodes as "waits": bool = false
+  }
+
+  /// The startup timeout.
+  timer startupTimeout as "enough" = config.joining
+
+  /// The ring counts as quorate only if every member has reported quorum.
+  fn quorum(): bool = members subset keys(reports) and forall _, report in reports: report.quorate
+
+  on ProtocolAgreed(protocol) {
+    reportDroppedRoles(protocol)
+    ringProtocol := protocol
+  }
+
   /// In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
   on Transitional(members: along) {
     suspend()
-    companions := companions & along
+    keepCompanions(along)
     members := {}
   }
 
@@ -37,33 +70,22 @@ part of Controller {
 
   routine suspend() {
     become Waiting
-    reportAwaitsSave := false
-    quorumAwaitsSave := false
     reports := {}
-    doubts := {}
-    carried := {}
-    neverQuorate := {}
-    roleReports := {}
-    unableToPlan := {}
-    if not config.carriesRoles { roles := {} }
+    knowledge := {}
+    forgetDelayedReport()
+    forgetSeparateMessages()
+    setNeverQuorate({})
+    forgetPlanners()
+    if not config.carriesRoles { keepRoles({}) }
     cancel startupTimeout
   }
 
   /// Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
   /// has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
   on Synchronized(cluster, changed) {
-    doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
+    doubtMigratable(cluster.cib)
     configure(cluster, changed + datedParameters(replica.cluster.cib) + datedParameters(cluster.cib))
     if satellitesOf(cluster) == {} { reportWhenSaved() }
-  }
-
-  on StateSetAside(established) {
-    if not established { seen := {} }
-  }
-
-  on ResetUnproven {
-    resetUnproven := true
-    mayHaveForgotten := true
   }
 
   on SatellitesSupported { reportWhenSaved() }
@@ -74,18 +96,9 @@ part of Controller {
     when members != {} else "the ring has ended"
     let cluster = replica.cluster
     probeInherited()
-    if survived and tracksSurvivors() { own := asSurvivor(own) }
-    survived := false
-    if resetUnproven and fresh and tracksSurvivors() {
-      own := withProbeFirst(own, false)
-      resetUnproven := false
-    }
+    reportSurvival()
     if since == 0 and size(members) > 1 { since := ring.seq }
-    for n, h in cluster.hosts & fenced {
-      replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
-    }
-    roles := roles - (fenced - { self })
-    fenced := {}
+    reportFenced()
     let cib = replica.cluster.cib
     let returned = { n for n, h in cluster.hosts & members where isClean(cib.nodes[h]) and tracksSurvivors() }
     let absences = {
@@ -107,28 +120,52 @@ part of Controller {
       absences: absences,
       seen: seen - members
     )
-    if doubted != {} { emit Announce(msg: InDoubt(ring, resources: doubted)) }
-    sendCarryover()
-    reportIfNeverQuorate()
-    reportRoles()
-    reportDeletions()
-    reportIfUnableToPlan()
-    emit Announce(msg: StateReport(ring, report: mine))
+    if ringProtocol >= oneReportProtocol {
+      emit Announce(msg: StatusReport(ring, report: mine, knowledge: ownKnowledge()))
+    } else {
+      sendSeparateMessages(mine, ownKnowledge())
+    }
   }
 
-  /// That a node was lost is news only as far as it may have started something. It must not outdate a fencing by another partition.
-  fn dateOfAbsence(node: Node, clean: bool): int =
-    if clean then get(asOf, node) ?? 0 else min(get(asOf, node) ?? 0, get(seen, node) ?? 0)
+  fn ownKnowledge(): Knowledge =
+    Knowledge(
+      doubted: doubted,
+      carryover: Carryover(time: time, locks: locks),
+      roles: roleReport(),
+      deletions: deletions,
+      neverQuorate: isNeverQuorate(),
+      canPlan: not planFailed,
+      stateAge: stateAge()
+    )
 
-  /// `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
-  /// probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
-  /// configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
-  routine probeInherited() {
-    for job, changed in inherited {
-      if changed or not isConfigured(job, replica.cluster.cib) {
-        inherited := inherited - { job }
-        own := withOutdatedParameters(withPendingOperation(own, job), { job.name })
-        emit Execute(job, action: -1)
+  routine receiveReport(from: Node, report: MemberStatus, known: Knowledge) {
+    reports[from] := report
+    knowledge[from] := known
+    if known.neverQuorate { setNeverQuorate(neverQuorate + { from }) }
+    if not known.canPlan { notePlanner(from, false) }
+    addDeletions(known.deletions)
+    if from == self and report.quorate != quorate { announceQuorum() }
+    if members subset keys(reports) { buildStatus() }
+  }
+
+  // An event that a member sends after its report is added to that report, if the replica cannot take it.
+  routine amendQuorum(from: Node, now: bool) { reports[from].quorate := now }
+  routine amendHistory(from: Node, job: Job, ending: AgentResult) {
+    reports[from].own := afterResult(reports[from].own, job, ending)
+  }
+  routine amendFenced(from: Node, node: Node) {
+    reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])
+    if node != from { knowledge[from].roles.roles := knowledge[from].roles.roles - { node } }
+    if from == self { forgetFenced(node) }
+  }
+  routine amendRebooting(fencer: Node, node: Node) {
+    reports[fencer].rebooting := reports[fencer].rebooting - { node }
+  }
+  /// Any operation replaces the inherited probe of its resource.
+  routine noteProbed(h: int, job: Job) {
+    for n, report in reports {
+      if report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h) {
+        reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }
       }
     }
   }
@@ -137,14 +174,13 @@ part of Controller {
   routine admitSurvivors() {
     for n in fencedSurvivors(reports) + (if quorum() then doubtfulSurvivors(reports) else {}) {
       reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)
-      if n == self { own := withProbeFirst(asSurvivor(own), true) }
+      if n == self {
+        markOwnSurvivor()
+        markOwnProbeFirst(true)
+      }
       for job in reports[n].unprobed {
         reports[n].own := withPendingOperation(reports[n].own, job)
-        if n == self {
-          inherited := inherited - { job }
-          own := withPendingOperation(own, job)
-          emit Execute(job, action: -1)
-        }
+        if n == self { execute(job, None, -1) }
       }
       reports[n].unprobed := {}
     }
@@ -163,36 +199,32 @@ part of Controller {
     become Acting
     if tracksSurvivors() { admitSurvivors() }
     var cib = replica.cluster.cib
-    // A new daemon outdates what was known of the previous one, also on a ring without quorum.
-    seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }
-    asOf := seen + { n: ring.seq for n in members }
+    mergeSightings()
     for n, h in replica.cluster.hosts {
       if n in members {
         let node = asOnline(cib.nodes[h], reports[n].own)
         cib.nodes[h] := if reports[n].departed then asShutDown(node) else node
       } else {
-        seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])
-        let absences = [r.absences[n] for _, r in reports where n in keys(r.absences)]
-        asOf[n] := max(append([a.seq for a in absences], seen[n]))
-        cib.nodes[h] := fromAbsences(cib.nodes[h], absences, seen[n])
+        cib.nodes[h] := fromAbsences(cib.nodes[h], believedAbsences(n), seen[n])
       }
     }
     let down = { n for n, h in replica.cluster.hosts - members where isClean(cib.nodes[h]) }
     if down != {} { emit NodesDown(nodes: down) }
-    doubted := doubts
-    rememberDoubts(memory, cib, doubts, members)
-    doubts := {}
+    mergeDoubts()
+    rememberMigrations(cib)
     cib.now := max([r.now for n, r in reports where keepsTime(n)])
     cib.panics := exists _, r in reports: r.panics
     cib.coordinator := get(replica.cluster.hosts, min(members))
-    replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })
+    beginReplica(cib)
     mergeRoles()
     shareDeletions()
     // The nodes of a starting cluster join one by one, and must not be fenced for being late.
     awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members
     if awaitingNodes { arm startupTimeout } else { fresh := false }
-    reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }
     adoptCarryover()
+    reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }
+    knowledge := {}
+    forgetSeparateMessages()
     updateQuorum()
     afterEvent()
   }
@@ -208,15 +240,10 @@ part of Controller {
       seen: {}
     }
 
-  /// Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
-  /// no-quorum-policy=fence requires before it takes effect.
+  /// Writes the ring's quorum to the replica, and aborts the transition.
   routine updateQuorum() {
-    replica.cluster.cib.quorate := quorum()
-    if quorum() {
-      replica.cluster.cib.panics := true
-      hadQuorum := true
-      neverQuorate := {}
-    }
+    setQuorum(quorum())
+    if quorum() { noteQuorum() }
     abortTransition("the membership or quorum has changed")
     emit Serving(quorate: quorum())
     awaitSatellites(false)
@@ -228,4 +255,9 @@ part of Controller {
   }
 
   ignore startupTimeout in Waiting because "a new ring was installed meanwhile"
+
+  routine endStartup() {
+    awaitingNodes := false
+    fresh := false
+  }
 }

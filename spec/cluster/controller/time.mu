@@ -11,30 +11,32 @@
 
 use policy/cib: Cib
 use policy/dates: LocalTime
+use cluster/messages: Clock, Announce, ClockRead, ReadClock
+use cluster/planner: TransitionPlan
+use cluster/recheck: isRecheckDue, nextExpiryIn
 use cluster/calendar: calendarOf, evaluatedAt, isOutdatedAt, timeAfter, timeOfCompilation, upcomingChanges
 use cluster/cleanup: CleanupRequest, covers
 use cluster/shutdown-locks: cleanupEndsLock, ShutdownLocks, datedAt, expiredAt, expiriesOf
-use cluster/messages: Announce, Carryover, ClockRead, ReadClock
 use cluster/outcomes: AgentResult, Job, failed
 use cluster/failure-dates: hasFailureAt, withFailuresRedated
 use cluster/versions: seniorClockProtocol
 
 part of Controller {
   state {
-    /// The cluster's time: the last reading that was delivered.
+    /// Replicated. The cluster's time: the last reading that was delivered.
     time: LocalTime? = None
+    /// Replicated. The shutdown locks, by resource.
     locks: ShutdownLocks = {}
-    /// What the members have brought to a new ring, until its status is built.
-    carried: map<Node, Carryover> = {}
   }
   state in Acting {
-    /// Transitions are suspended until `TimeReached`.
+    /// Replicated. Transitions are suspended until `TimeReached`.
     awaitingTime: bool = false
-    /// The time at which the next failure of the current transition expires.
+    /// Replicated. The time at which the next failure of the current transition expires.
     nextExpiry: int? = None
-    /// For each node, the dates that `notBackdated` has given its failures, each with the date that the node had reported.
+    /// Replicated. For each node, the dates that `notBackdated` has given its failures, each with the date that the node had reported.
     postdated: map<Node, map<int, int>> = {}
   }
+
   /// The senior's next reading. It comes at least once a minute, since the clock may be set, or its zone's offset may change.
   timer nextReading = 60s
 
@@ -48,17 +50,11 @@ part of Controller {
 
   // ---------------------------------------------------------------- a new ring
 
-  routine sendCarryover() {
-    when time != None or locks != {} else "there is nothing to carry over"
-    emit Announce(msg: CarriedOver(ring, carryover: Carryover(time: time, locks: locks)))
-  }
-
   routine adoptCarryover() {
-    let adopted = get(carried, senior()) ?? Carryover(time: None, locks: {})
+    let adopted = knowledge[senior()].carryover
     time := adopted.time
     locks := adopted.locks
-    carried := {}
-    replica.cluster.cib := atClusterTime(replica.cluster.cib)
+    setCluster(replica.cluster)
     awaitTime(replica.cluster.cib)
   }
 
@@ -106,6 +102,29 @@ part of Controller {
 
   // ---------------------------------------------------------------- failure-timeout
 
+  /// Multicasts the time, so that all members expire failures at the same point of the order.
+  on Clock(now) {
+    when sendsTicks() else "another member keeps the time"
+    emit Announce(msg: ClockTick(now))
+  }
+
+  routine tick(now: int) {
+    if index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now) {
+      abortTransition("time has advanced")
+      resumePromotions()
+    }
+    takeBackDates(now)
+    setSeconds(now)
+  }
+
+  /// Takes the locks and the next expiry from a new plan.
+  routine followTimesOf(plan: TransitionPlan, urgent: bool) {
+    locks := plan.locks
+    if not urgent and exists _, lock in locks: lock.since == None { requestReading() }
+    nextExpiry := nextExpiryIn(plan.transition.work)
+  }
+  routine forgetExpiry() { nextExpiry := None }
+
   /// As in Pacemaker, the transition is completed first. Otherwise a short timeout would withdraw the fencing after every failed stop.
   fn isExpiryDue(now: int): bool = nextExpiry != None and nextExpiry ?? 0 <= now and idle()
 
@@ -116,7 +135,7 @@ part of Controller {
   /// Takes the date of a result into account, once the history has it.
   routine noteDate(node: Node, job: Job, ending: AgentResult) {
     let now = replica.cluster.cib.now
-    if keepsTime(node) { replica.cluster.cib.now := max(now, ending.at) }
+    if keepsTime(node) { setSeconds(max(now, ending.at)) }
     when ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now
       else "the result has kept its date"
     let history = hostHistory(replica.cluster.hosts[node])
@@ -142,6 +161,9 @@ part of Controller {
 
   // ---------------------------------------------------------------- shutdown locks
 
+  routine releaseLock(name: text) {
+    if name in locks { locks := locks - { name } }
+  }
   routine unlock(names: set<text>) {
     when names != {} else "no lock ends"
     locks := locks - names

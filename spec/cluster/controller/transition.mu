@@ -4,38 +4,52 @@
 /// `advance` then fires the steps whose predecessors have finished. Every member tracks every step, and executes only its own.
 
 use policy/ocf: statusPending, taskNotify, taskStart
-use policy/values: durationValue
-use cluster/outcomes: mayRun, Job, NodeHistory, sameResource, withPendingOperation, withFailuresCleared, withoutHistory,
-  withoutMonitor, busy, cancelsMonitors, isMonitorEntry, outcomesOf
-use cluster/fence-levels: barredOn
-use cluster/fencer: Request
+use cluster/outcomes: mayRun, Job, sameResource, busy, cancelsMonitors, isMonitorEntry, outcomesOf
 use cluster/gate/memory: rememberTransition
-use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf
-use cluster/peers: activeIn, asShutDown, isOnline
+use cluster/peers: activeIn, isOnline
 use cluster/planner: PlanInput, TransitionPlan
-use cluster/planner/former-order: isHeldByDeleted
 use cluster/planner/replanning: monitorCancelled, replansAtStep
-use cluster/progress: indexOf, windowOf, withBegun, withoutStep
+use cluster/progress: StepIndex, noSteps, indexOf, windowOf, withBegun, withoutStep
 use cluster/cleanup: ownProbesDue, replacedAgents
 use cluster/reload: comparisonsDue
 use cluster/roster: rosterOf
-use cluster/steps: Step, defaultOperationTimeout, fencingIn, hostOf, isUnblocked, readySteps, taskOf, unabortable
-use cluster/ticket-loss: mayHave, mayRunWithoutTicket, isVacated, underDeadman, withoutTicket
-use cluster/versions: deadManProtocol, identityProtocol, rolesProtocol, unfencingProtocol
+use cluster/steps: Step, fencingIn, hostOf, isUnblocked, readySteps, taskOf, unabortable
+use cluster/ticket-loss: mayRunWithoutTicket, underDeadman, withoutTicket
+use cluster/versions: identityProtocol, unfencingProtocol
 use cluster/rejoining: unfencingFirst
-use cluster/recheck: nextExpiryIn
 use cluster/nodelist: RosterChanged
-use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
-  ProtocolAgreed, CancelRecurring, Drain, RemotesSettled, nodesBeingRebooted, withTransientAttributes,
-  shutdownBarrierId, ringNodesOf
+use cluster/messages: Planned, RemotesSettled, nodesBeingRebooted, withTransientAttributes, ringNodesOf
 
 part of Controller {
-  on ProtocolAgreed(protocol) {
-    if protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh {
-      reportDroppedRoles()
-    }
-    ringProtocol := protocol
+  state in Acting {
+    /// Replicated. The unfinished steps of the current transition, by id.
+    steps: map<int, Step> = {}
+    /// Replicated. An index of `steps`. `index.flying` holds the operations in flight.
+    index: StepIndex = noSteps
+    /// Replicated. Steps that may have become unblocked since `takeReady` last ran.
+    due: set<int> = {}
+    /// Replicated. For each host, the unblocked steps that wait for a free slot in its `window`.
+    backlog: map<int, list<int>> = {}
+    /// Replicated. The transition is aborted, or none has been computed yet.
+    aborted as "stale": bool = true
+    /// Replicated. Steps that are executed even after an abort: notifications, and the second half of a live migration.
+    unabortableSteps as "lasting": set<int> = {}
+    /// Replicated. Steps that complete a restart although attributes have aborted the transition (see `cluster/restarts`).
+    restarting: set<int> = {}
+    /// Replicated. The transition is partial, and has so far completed only notifications before a fencing (see `awaitsOnlyFencing`).
+    onlyNotified: bool = false
   }
+
+  /// The last transition is complete and no other is due, like Pacemaker's S_IDLE.
+  fn idle(): bool =
+    phase == Acting
+      and not aborted
+      and not partial
+      and not lacksPlan()
+      and not awaitingNodes
+      and not awaitingSatellites
+      and inGracePeriod == {}
+      and steps == {}
 
   /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
   /// at the call, and is not stored.
@@ -45,15 +59,28 @@ part of Controller {
     restarting := {}
   }
 
+  /// Aborts it, but still completes these steps of a restart.
+  routine abortExcept(completing: set<int>, reason: text) {
+    abortTransition(reason)
+    restarting := completing
+  }
+  routine protectSteps(ids: set<int>) { unabortableSteps := unabortableSteps + ids }
+  /// For steps that are dropped, or whose hosts have other indices.
+  routine replaceSteps(now: map<int, Step>) {
+    steps := now
+    index := indexOf(steps)
+  }
+
   /// Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
   routine afterEvent() {
-    replica.place.index := replica.place.index + 1
+    countEvent()
     advance()
     // Only another scheduler run can show what remains after a partial transition, and whether a ticket's resources have stopped.
     if not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done) {
       abortTransition("another scheduler run is due")
       advance()
     }
+    resumePlans()
     if nextExpiry != None and idle() { requestReading() }
     if remotes != {} and idle() { emit RemotesSettled(nodes: online() - members) }
     var roster = rosterOf(
@@ -186,22 +213,6 @@ part of Controller {
     }
   }
 
-  /// Passes the set of required fencing to the fence scheduler if it has changed.
-  routine requestFencing(requests: map<Node, Request>) {
-    when requests != fencing else "it goes on"
-    fencing := requests
-    if requests == {} { deadManFailed := false }
-    emit FencingNeeded(requests)
-  }
-
-  /// Whether a failure to fence this node is news for `cluster/planner/dead-man`.
-  fn holdsUpDeadMan(node: Node): bool =
-    ringProtocol >= deadManProtocol
-      and not deadManFailed
-      and node in fencing
-      and exists member in replica.cluster.cib.nodes:
-        isOnline(member) and mayHave(member, underDeadman(replica.cluster.cib))
-
   fn planInput(): PlanInput =
     PlanInput(
       cluster: withTransientAttributes(replica.cluster, attributes),
@@ -228,7 +239,7 @@ part of Controller {
     if planned == None { beginFallback(input) }
     when planned is Some(plan) else "a member cannot plan"
     if plan.begins {
-      memory := input.memory
+      keepMemory(input.memory)
       beginTransition(plan, input.urgent or plan.bypassesFencing)
     } else {
       for _, s in plan.steps {
@@ -239,7 +250,8 @@ part of Controller {
 
   routine beginSteps(planned: map<int, Step>, isFallback: bool) {
     sendDigest(planned, isFallback)
-    followsFallback := isFallback
+    noteFallback(isFallback)
+    unabortableSteps := {}
     aborted := false
     restarting := {}
     forgetRefusals()
@@ -252,25 +264,13 @@ part of Controller {
   routine beginTransition(plan: TransitionPlan, urgent: bool) {
     let work = plan.transition.work
     beginSteps(plan.steps, false)
-    doubted := plan.doubted
-    exposed := doubted != {} and hasUnfenced(plan.graph, work)
-    routes := routesOf(steps, work)
+    beginMigrations(plan)
     unabortableSteps := unabortable(steps, work)
-    delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }
-    for ticket, done in vacant {
-      vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)
-      if vacant[ticket] { vacant[ticket] := confirmsVacancy(ticket) }
-      if vacant[ticket] and not done { emit TicketStopped(ticket) }
-    }
+    prepareFencing(Some(work))
+    reviewVacancies(plan, urgent)
     rearrange(plan.replans)
     onlyNotified := plan.notifiesOnce
-    locks := plan.locks
-    if not urgent and exists _, lock in locks: lock.since == None { requestReading() }
-    nextExpiry := nextExpiryIn(work)
-    barred := match place() {
-      None => { r.name for r in replica.cluster.cib.resources }
-      Some(h) => barredOn(work, h)
-    }
+    followTimesOf(plan, urgent)
     when place() != None or remotes != {} else "this node executes and forwards nothing"
     emit Planned(
       plan.transition,
@@ -281,28 +281,6 @@ part of Controller {
     )
   }
 
-  /// A timeout that is not positive counts as that of an operation without one.
-  fn fencingTimeout(): int {
-    let given = durationValue(settings(), "fencing-timeout", durationValue(settings(), "stonith-timeout", 60_000))
-    return if given > 0 then given else defaultOperationTimeout
-  }
-
-  fn requestFor(host: int, action: text): Request =
-    Request(
-      name: replica.cluster.cib.nodes[host].name,
-      action: action,
-      timeout: fencingTimeout(),
-      delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
-      barred: barred,
-      succeeded: {}
-    )
-
-  /// A history with an operation recorded as pending. Half of a migration has a `route`.
-  fn withPending(before: NodeHistory, job: Job, route: Route?): NodeHistory = match route {
-    Some(given) => withMigrationRoute(withPendingOperation(before, job), job, given, replica.cluster.cib)
-    None => withPendingOperation(before, job)
-  }
-
   /// Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
   routine beginOperation(h: int, job: Job, id: int?) {
     let route = get(routes, id ?? -1)
@@ -310,22 +288,15 @@ part of Controller {
     when admitted else "the gate has refused it"
     arrange(replansAtStep(RunOperation(host: h, job: job), hostHistory(h)))
     let action = if id == None then -1 else steps[id ?? 0].action
-    if job.task == taskStart and job.name in locks { locks := locks - { job.name } }
+    if job.task == taskStart { releaseLock(job.name) }
     abandonMonitors(h, job)
     setHostHistory(h, withPending(hostHistory(h), job, route))
     if h in remotes {
       commandSatellite(h, BeginJob(job, action: action, fatal: isStartFailureFatal()))
     }
-    if route != None { doubted := doubted + { job.name } }
-    for n, report in reports {
-      if report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h) {
-        reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }
-      }
-    }
-    when Some(h) == place() else "another node runs it"
-    own := withPending(own, job, route)
-    inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }
-    emit Execute(job, action: action)
+    if route != None { doubt(job.name) }
+    noteProbed(h, job)
+    if Some(h) == place() { execute(job, route, action) }
   }
 
   /// Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
@@ -346,13 +317,7 @@ part of Controller {
     match step.command {
       RunOperation(h, job) => beginOperation(h, job, Some(id))
       FenceNode(h, "on") => guardUnfencing(h, id)
-      CancelOperation(h, job) => {
-        setHostHistory(h, withoutMonitor(hostHistory(h), job))
-        commandSatellite(h, CancelJob(job))
-        when Some(h) == place() else "another node cancels it"
-        own := withoutMonitor(own, job)
-        emit CancelRecurring(job)
-      }
+      CancelOperation(h, job) => cancelMonitor(h, job)
       ClearFailCount(h, name) => {
         arrange(replansAtStep(step.command, hostHistory(h)))
         clearFailCount(h, name)
@@ -364,36 +329,13 @@ part of Controller {
           else "the history shows the agent with which the resource has to be stopped"
         arrange(replansAtStep(step.command, hostHistory(h)))
         if not mayBeActive and exists one in hostHistory(h).histories: one.name == name {
-          memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }
+          rememberErased(name, h)
         }
         deleteHistory(h, name)
       }
-      // A migration may still arrive, so the node cannot claim to run nothing. It leaves uncleanly, and will be fenced.
-      ShutDownNode(h) where exposed => if Some(h) == place() {
-        emit ShutdownEscalated
-        emit Drain
-      }
-      ShutDownNode(h) => {
-        replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])
-        commandSatellite(h, Dismiss)
-        when Some(h) == place() else "another node leaves"
-        released := true
-        emit Departing(vacant: activeIn(own) == [] and inherited == {} and holdersAmong({ self }) == {})
-        emit SubmitRequest(id: shutdownBarrierId, order: Barrier)
-      }
+      ShutDownNode(h) => completeShutdown(h)
       _ => ignore "pseudo-actions and fencing need no work here"
     }
-  }
-
-  routine clearFailCount(host: int, name: text) {
-    setHostHistory(host, withFailuresCleared(hostHistory(host), name))
-    commandSatellite(host, ResetFailCounts(name))
-    if Some(host) == place() { own := withFailuresCleared(own, name) }
-  }
-  routine deleteHistory(host: int, name: text) {
-    setHostHistory(host, withoutHistory(hostHistory(host), name))
-    commandSatellite(host, DropHistory(name))
-    if Some(host) == place() { own := withoutHistory(own, name) }
   }
 
   /// Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler

@@ -9,11 +9,11 @@
 /// They omit one thing: every member installs every ring that it is in, whereas in Totem the next change may interrupt that.
 
 use totem/types: Ring, Multicast, SyncDone, Regular, RenewRing, Transitional
-use votequorum/messages: QuorumChanged
+use votequorum/messages: QuorumChanged, Tally, VotesCounted
 use cluster/properties: PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/disruptions: ContactLost
 use cluster/controller: ReadyToExit
-use cluster/messages: ControllerMessage, Announce, Announced
+use cluster/messages: reportIn, ControllerMessage, Announce, Announced
 use cluster/stacks: read
 use cluster/fence-levels: Device, Level, Topology
 use cluster/fencer: QueryTopology, TopologyResult, CallFenceAgent, FenceAgentResult
@@ -70,8 +70,9 @@ fn isRound(msg: ControllerMessage): bool =
   msg is RevisionOffer(_, _, _, _)
     or msg is CommitOffer(_, _)
     or msg is RevisionStored(_, _)
-    or msg is StateReport(_, _)
+    or reportIn(msg) != None
     or msg is Applied(_, _)
+    or msg is RequestStored(_, _, _)
     or msg is OverdueSatellites(_, _, _)
     or msg is StoredAck(_)
 
@@ -376,6 +377,9 @@ machine RoomPort {
   routine announce(now: QuorumChanged) {
     if config.general { ringVerdict := Some(now) }
     if now.quorate and isRevoted { emit QuorumsIntersect(always: false) }
+    emit VotesCounted(
+      tally: Tally(votes: { n: 1 for n in now.members }, total: now.total, quorum: now.quorum, expected: now.expected)
+    )
     emit QuorumChanged(now.quorate, members: now.members, total: now.total, quorum: now.quorum, expected: now.expected)
   }
 

@@ -1,4 +1,5 @@
-/// An edit that is too large for the reserve of a member whose disk is full (see `cluster/replication/storage`).
+/// An edit that is too large for the reserve of a member whose disk is full, on a ring of protocol 10 (see
+/// `cluster/older-protocols/space-checks`).
 
 use cluster/properties: ChangesKept
 use cluster/replication: Replicator, CibLoaded, SaveCib
@@ -41,7 +42,7 @@ stack SmallDiskWriters = RoomPort, SmallDisk, Replicator, Writer
 model DiskFills {
   nodes members: 3 of SmallDiskWriters {
     RoomPort { room: 4, quorum: 2 },
-    Replicator { checksStorage: true },
+    Replicator { checksStorage: true, protocol: 10 },
     Writer { count: 3, bytes: 1_000_000 }
   }
   nodes room: 1 of Rooms
@@ -67,7 +68,7 @@ model DiskIsFull {
   nodes members: 3 of SmallDiskWriters {
     RoomPort { room: 4, quorum: 2 },
     SmallDisk { fullAtStart: { 2 } },
-    Replicator { checksStorage: true },
+    Replicator { checksStorage: true, protocol: 10 },
     Writer { count: 3, bytes: 1_000_000 }
   }
   nodes room: 1 of Rooms

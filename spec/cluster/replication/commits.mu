@@ -4,9 +4,9 @@
 /// there, so an earlier removal of the ban must not appear afterwards. But the later ring cannot simply win: where quorums do not
 /// intersect, it may lack an acknowledged change. The two cases are told apart as follows.
 ///
-/// Each member multicasts `RevisionStored` for a new revision. When all have, each stores it as *committed*, and only then sends `Applied`.
-/// All members of a ring thus know that an acknowledged change is committed. A revision that is newer than every committed one is
-/// *abandoned* if a later quorate ring has used another, or may have done so, and a new ring does not choose it.
+/// Each member multicasts `RevisionStored` for a new revision. When enough disks have it, each member of a quorate ring stores it as
+/// *committed*, and only then sends `RequestStored`. The disks that acknowledge a change thus show that it is committed. A revision that is
+/// newer than every committed one is *abandoned* if a later quorate ring has used another, or may have done so. A new ring does not choose it.
 ///
 /// cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
 
@@ -19,7 +19,7 @@ use cluster/versions: commitProtocol
 signal CommitStateLoaded(commit: CommitState)
 signal SaveCommitState(commit: CommitState?)
 
-/// An applied request whose `Applied` waits until `revision` is committed.
+/// An applied request whose confirmation waits until `revision` is committed.
 type Uncommitted = { request: RequestKey, revision: Revision }
 
 /// The state of a revision of which nothing is recorded, and which may therefore have been acknowledged.
@@ -29,6 +29,13 @@ fn presumedCommitted(revision: Revision): CommitState =
 /// The members that have every committed revision, or one that wins against it.
 fn upToDate(states: map<Node, CommitState>): map<Node, CommitState> =
   { n: one for n, one in states where no _, other in states: older(one.revision, other.committed) }
+
+/// Whether a member may have forgotten a later ring that did without the uncommitted revision of `one`. That is no reason to undo a
+/// revision which a later ring is known to have used, unless it lacks a committed one.
+fn mayHaveReplaced(other: CommitState, one: CommitState): bool =
+  other.restored
+    and older(other.revision, one.revision)
+    and (one.usedOn <= one.revision.ring.seq or other.revision != one.committed)
 
 part of Replicator {
   state {
@@ -79,11 +86,7 @@ part of Replicator {
     if not allTrackCommits() { return {} }
     let states = commitOffers - outsiders
     let open = { n: one for n, one in states where forall _, other in states: older(other.committed, one.revision) }
-    let doubtful = {
-      n
-      for n, one in open
-      where exists _, other in upToDate(states): other.restored and older(other.revision, one.revision)
-    }
+    let doubtful = { n for n, one in open where exists _, other in upToDate(states): mayHaveReplaced(other, one) }
     return
       doubtful
         + { n for n, one in open where exists _, other in upToDate(states) - doubtful: other.usedOn > one.usedOn }
@@ -130,6 +133,7 @@ part of Replicator {
 
   routine reportRevision() {
     when awaitsCommit() and reportedRevision != Some(revision()) else "the revision is committed or reported"
+    when writable else "nothing is committed without quorum"
     storeCommitState(Some(ownCommitState() with { revision: revision() }))
     reportedRevision := Some(revision())
     if config.awaitsSaves { awaitRevision() } else { announceStored(revision()) }
@@ -142,25 +146,37 @@ part of Replicator {
     }
   }
 
+  fn mustBeStored(order: ClusterRequest): bool = changesConfiguration(order) or revocationNeedsSave(order)
+
   routine reportWhenCommitted(request: RequestKey, order: ClusterRequest) {
+    if countsDisks() or not mustBeStored(order) {
+      emit Announce(msg: Applied(asker: request.asker, id: request.id))
+    }
     if changesConfiguration(order) and awaitsCommit() {
       uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))
       if config.awaitsSaves { reportRevision() }
+    } else if changesConfiguration(order) {
+      reportWhenStored(request)
     } else if revocationNeedsSave(order) {
       awaitRevocation(request)
-    } else {
-      reportApplied(request, changesConfiguration(order))
     }
   }
 
   routine countStored(member: Node, theirs: Revision) {
     storedRevisions[member] := theirs
-    when replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)
-      else "some members have yet to store it"
-    storeCommitState(Some(ownCommitState() with { committed: theirs }))
+    commitStored()
+  }
+  fn holdersOf(wanted: Revision): set<Node> = { n for n, stored in storedRevisions where not older(stored, wanted) }
+
+  /// Commits the newest revision that enough disks have.
+  routine commitStored() {
+    let candidates = [r for _, r in storedRevisions where areEnoughDisks(holdersOf(r), {}) by r.epoch, r.ring.seq]
+    when last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)
+      else "too few disks have a new revision"
+    storeCommitState(Some(ownCommitState() with { committed: stored }))
     for one in uncommitted {
-      if not older(theirs, one.revision) { reportApplied(one.request, true) }
+      if not older(stored, one.revision) { reportWhenStored(one.request) }
     }
-    uncommitted := [one for one in uncommitted where older(theirs, one.revision)]
+    uncommitted := [one for one in uncommitted where older(stored, one.revision)]
   }
 }

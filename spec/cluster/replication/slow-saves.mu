@@ -1,10 +1,10 @@
 /// Confirms revisions and revocations only when their saves have ended (see `totem/saves`). Both take effect at once.
 ///
-/// `SlowSaves` (cluster/models/slow-disk) checks that a committed revision is on every member's disk, and an acknowledged one is there as
-/// committed.
+/// `SlowSaves` (cluster/models/slow-disk) checks that a committed revision is on the disks of a healthy pair, and an acknowledged one
+/// is there as committed.
 
 use totem/saves: AwaitSave, SaveEnded
-use cluster/messages: Announce, ClusterRequest, ringNodesOf
+use cluster/messages: ClusterRequest, ringNodesOf
 use cluster/replication/storage: RequestKey
 use cluster/revisions: Revision
 
@@ -32,7 +32,7 @@ part of Replicator {
     when number == synced.seq and phase == Accepting else "its ring has ended"
     if first(unsavedRevocations) is Some(request) and owner == "Leases" {
       unsavedRevocations := drop(unsavedRevocations, 1)
-      if stored { reportApplied(request, false) } else { reportNotStored(request) }
+      reportStored(request, stored)
     }
     if first(unsavedRevisions) is Some(saved) and owner == "CibStore" {
       unsavedRevisions := drop(unsavedRevisions, 1)
@@ -42,11 +42,8 @@ part of Replicator {
 
   /// The revision is reported again with the next change, or when the disk has recovered.
   routine failUncommitted() {
-    for one in uncommitted { reportNotStored(one.request) }
+    for one in uncommitted { reportStored(one.request, false) }
     uncommitted := []
     reportedRevision := None
-  }
-  routine reportNotStored(request: RequestKey) {
-    emit Announce(msg: NotStored(ring: synced, asker: request.asker, id: request.id))
   }
 }

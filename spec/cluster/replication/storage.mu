@@ -1,102 +1,145 @@
-/// Changes of the configuration while a member's disk is full. A failing disk counts as a full one without a reserve.
+/// Decides whose disks a request waits for.
 ///
-/// A node with a full disk keeps running. It stores its state in a preallocated reserve, which also has space for small edits. Before a
-/// large edit, and before any edit while a disk is known to be full, the sender asks all members whether they can store it
-/// (`SpaceWanted`). If one cannot, the edit is refused without being sent.
+/// A request is acknowledged once all members have applied it, and members with a quorum of the votes have stored it. Every later
+/// quorum then includes one of those disks. If they are fewer than two, or no majority, another quorum may have none of them, as in a
+/// pair. The request then also waits for every healthy disk, but for no sick one.
 ///
-/// A configuration may still not fit: the disk can fill up after that check, and a new ring can bring a newer CIB. The member then holds
-/// the configuration only in memory, and answers changes with `NotStored` instead of `Applied`, so that they are not acknowledged.
+/// A member with a sick disk keeps running, and holds the configuration in memory until its disk takes it. An edit is refused without
+/// being sent if the disks that still take writes are no quorum.
 ///
-/// `DiskFills` and `DiskIsFull` (cluster/models/full-disk) check that every member has stored an acknowledged edit
-/// (`acknowledgedIsStored`), that a refused one has no effect (`refusedHadNoEffect`), and that one which cannot fit is never applied
-/// (`neverOnlyInMemory`).
+/// cluster/models/sick-disks checks that no later quorum misses an acknowledged change (`neverMissed`), that a healthy pair has two copies
+/// (`twoCopies`), and that one sick disk holds up nothing (`acknowledged`).
 
 use totem/types: Ring
-use cluster/edits: Edit
-use cluster/messages: ClusterRequest, Announce
+use votequorum/messages: Tally, VotesCounted
+use cluster/messages: Announce, ClusterRequest, DiskCondition
+use cluster/versions: diskQuorumProtocol
 
 /// Identifies a request on one ring.
 type RequestKey = { ring: Ring, asker: Node, id: int }
 
-/// From the runtime: this node's disk has become full, or has space again.
-signal DiskChanged(full: bool)
-/// Asks the runtime whether it could store a configuration that is larger by `bytes`.
-signal CheckSpace(request: RequestKey, bytes: int)
-signal SpaceChecked(request: RequestKey, enough: bool)
+/// From the runtime, at each change. `full` is also true for a `failing` disk, which takes no writes at all.
+signal DiskChanged(full: bool, failing: bool = false, slow: bool = false)
 /// Asks the runtime whether the current configuration is on disk. The answer waits for a save in progress.
 signal CheckStored(request: RequestKey)
 signal StoredChecked(request: RequestKey, stored: bool)
-/// Comes before the `RequestAnswered` to a change for which the disk of `node` has no space. `refused`: it will never take effect.
-signal NoSpace(id: int, node: Node, refused: bool)
-
+/// In older protocols: asks the runtime whether it could store a configuration that is larger by `bytes`.
+signal CheckSpace(request: RequestKey, bytes: int)
+signal SpaceChecked(request: RequestKey, enough: bool)
 /// An edit of at most this many bytes fits into an unused reserve.
 const largestUncheckedEdit: int = 16_384
+/// Comes before the `RequestAnswered` to a change that too few disks can store, one of which is that of `node`. `refused`: it will
+/// never take effect.
+signal NoSpace(id: int, node: Node, refused: bool)
 
 fn changesConfiguration(order: ClusterRequest): bool =
   order is Revise(_) or order is Configure(_, _) or order is SetStandby(_, _)
 
+fn votesIn(tally: Tally, some: set<Node>): int = sum(votes for _, votes in tally.votes & some)
+
+/// Whether these members would have quorum without the others.
+fn isQuorumOf(tally: Tally, some: set<Node>): bool {
+  let left = tally.total - votesIn(tally, keys(tally.votes) - some)
+  return
+    some != {}
+      and (
+        left >= min(tally.quorum, tally.total)
+          or 2 * left == tally.expected and exists n in some: Some(n) == tally.favoured
+      )
+}
+
 part of Replicator {
   state {
-    diskFull: bool = false
-    /// The members that have reported a full disk on this ring.
-    fullDisks: set<Node> = {}
+    /// This node's disk.
+    diskCondition: DiskCondition = Healthy
+    /// The members that have reported on this ring that their disks are not healthy.
+    sickDisks: map<Node, DiskCondition> = {}
+    ringVotes: Tally? = None
   }
 
-  on DiskChanged(full) {
-    when full != diskFull else "the value is unchanged"
-    diskFull := full
+  /// Whether the rule of this file applies. Otherwise a request waits for every member's disk.
+  fn countsDisks(): bool = committing and protocol >= diskQuorumProtocol
+  fn isQuorum(some: set<Node>): bool =
+    replicas subset some or countsDisks() and if ringVotes is Some(tally) then isQuorumOf(tally, some) else false
+  fn isMajority(some: set<Node>): bool =
+    size(some) > 1 and if ringVotes is Some(tally) then 2 * votesIn(tally, some) > tally.expected else false
+  /// Whether the disks of `stored` are enough, although those of `unable` will not follow.
+  fn areEnoughDisks(stored: set<Node>, unable: set<Node>): bool =
+    isQuorum(stored) and (isMajority(stored) or replicas subset stored + unable + keys(sickDisks))
+
+  on VotesCounted(tally) {
+    when config.tracksCommits and Some(tally) != ringVotes else "no request depends on it"
+    ringVotes := Some(tally)
+    recountDisks()
+  }
+
+  on DiskChanged(full, failing, slow) {
+    let now = if failing then Failing else if full then Full else if slow then Slow else Healthy
+    when now != diskCondition else "the value is unchanged"
+    diskCondition := now
     if replicas != {} { reportDisk() }
     if config.awaitsSaves and not full and phase == Accepting { reportRevision() }
   }
-  routine reportDisk() { emit Announce(msg: DiskReport(ring: synced, full: diskFull)) }
+  routine reportDisk() {
+    emit Announce(msg: DiskState(ring: synced, condition: diskCondition))
+    reportFullDisk()
+  }
+  routine noteDisk(member: Node, condition: DiskCondition) {
+    sickDisks := if condition == Healthy then sickDisks - { member } else sickDisks + { member: condition }
+    recountDisks()
+  }
+  routine recountDisks() {
+    when phase == Accepting and countsDisks() else "no request waits for a quorum of disks"
+    commitStored()
+    for id in keys(pending) { answerIfDone(id) }
+  }
 
-  /// Multicasts a pending request, or first asks the members for space.
+  /// Multicasts a pending request, unless too few disks could store it.
   routine submit(id: int) {
-    if pending[id].order is Revise(edit) and needsSpaceCheck(edit) {
-      pending[id].unchecked := replicas
-      emit Announce(msg: SpaceWanted(ring: synced, id: id, bytes: edit.bytes))
-    } else {
-      multicastRequest(id)
+    let failing = { n for n, condition in sickDisks where condition == Failing }
+    match pending[id].order {
+      Revise(edit) where edit.content != Unchanged and not countsDisks() => askForSpace(id, edit)
+      Revise(edit) where edit.content != Unchanged and not isQuorum(replicas - failing) => refuseForSpace(
+        id,
+        min(failing)
+      )
+      _ => multicastRequest(id)
     }
   }
-  fn needsSpaceCheck(edit: Edit): bool =
-    config.checksStorage and edit.content != Unchanged and (fullDisks != {} or edit.bytes > largestUncheckedEdit)
-
-  on SpaceChecked(request, enough) {
-    emit Announce(msg: SpaceReport(ring: request.ring, asker: request.asker, id: request.id, enough: enough))
-  }
-
-  /// Counts a member's `SpaceReport`, and sends the edit after the last one.
-  routine countSpace(id: int, member: Node, enough: bool) {
-    when phase == Accepting and member in pending[id].unchecked else "the ring is ending, so the check will be repeated"
-    pending[id].unchecked := pending[id].unchecked - { member }
-    if not enough {
-      // An earlier ring may have applied a repeated edit.
-      failForSpace(id, member, not pending[id].repeated)
-    } else if pending[id].unchecked == {} {
-      multicastRequest(id)
-    }
-  }
-
-  /// Confirms an applied request to its sender. A change of the configuration must be on disk first.
-  routine reportApplied(request: RequestKey, isChange: bool) {
-    if config.checksStorage and isChange {
-      emit CheckStored(request)
-    } else {
-      emit Announce(msg: Applied(asker: request.asker, id: request.id))
-    }
-  }
-  on StoredChecked(request, stored) {
-    when request.ring == synced else "the input is from an earlier ring"
-    if stored {
-      emit Announce(msg: Applied(asker: request.asker, id: request.id))
-    } else {
-      emit Announce(msg: NotStored(ring: synced, asker: request.asker, id: request.id))
-    }
-  }
-
+  /// An earlier ring may have applied a repeated edit.
+  routine refuseForSpace(id: int, node: Node) { failForSpace(id, node, not pending[id].repeated) }
   routine failForSpace(id: int, node: Node, refused: bool) {
     emit NoSpace(id, node, refused)
     answer(id, false)
+  }
+
+  /// Confirms a change to its sender when the present configuration is on disk.
+  routine reportWhenStored(request: RequestKey) {
+    if config.checksStorage { emit CheckStored(request) } else { reportStored(request, true) }
+  }
+  on StoredChecked(request, stored) {
+    when request.ring == synced else "the input is from an earlier ring"
+    reportStored(request, stored)
+  }
+  routine reportStored(request: RequestKey, stored: bool) {
+    emit Announce(
+      msg: if not stored then NotStored(ring: synced, asker: request.asker, id: request.id)
+      else if countsDisks() then RequestStored(ring: synced, asker: request.asker, id: request.id)
+      else Applied(asker: request.asker, id: request.id)
+    )
+  }
+
+  /// Counts a member's `RequestStored` or `NotStored`.
+  routine countDisk(id: int, member: Node, stored: bool) {
+    if stored {
+      pending[id].storedBy := pending[id].storedBy + { member }
+    } else {
+      pending[id].unable := pending[id].unable + { member }
+    }
+    if isQuorum(replicas - pending[id].unable) {
+      answerIfDone(id)
+    } else {
+      failForSpace(id, member, false)
+    }
   }
 }

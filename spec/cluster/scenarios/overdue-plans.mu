@@ -65,3 +65,33 @@ scenario "a grant is in doubt unless this node times its lease, or sees the mess
   run WatchGrants at 1
   expect emitted(GrantInDoubt) == [GrantInDoubt]
 }
+
+scenario "an abandoned plan is followed by the next as soon as the grant is confirmed" on SiteController {
+  run Regular(firstRing, { 1 }) at 1
+  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
+  run Synchronized(ticketed(sized(1), "stop"), {}) at 1
+  settle for 1s
+  run PlanDelayed(0s, vacating: false, afterHalt: false) at 1
+  run GrantInDoubt at 1
+  settle for 3100ms
+  run TicketsChanged({ "shop": false }, timed: false) at 1
+  settle for 1s
+  expect 1.planFailed and 1.PromptAgents.active == {}
+  run TicketsChanged({ "shop": false }, timed: true) at 1
+  settle for 1s
+  expect not 1.planFailed and 1.PromptAgents.active == { "web" }
+}
+
+scenario "a plan that has hung is tried again only after a pause" on SiteController {
+  run Regular(firstRing, { 1 }) at 1
+  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
+  run Synchronized(ticketed(sized(1), "stop"), {}) at 1
+  settle for 1s
+  run PlanDelayed(55s, vacating: false, afterHalt: false) at 1
+  settle for 5ms
+  run TicketsChanged({ "shop": false }, timed: true) at 1
+  settle for 9s
+  expect 1.planFailed
+  settle for 2s
+  expect not 1.planFailed and 1.PromptAgents.active == { "web" }
+}

@@ -2,9 +2,12 @@
 
 use totem/saves: AwaitSave
 use totem/types: Ring
-use votequorum/messages: QuorumChanged
+use votequorum/messages: QuorumChanged, Tally
 use cluster/leases: LeaseExpired
-use cluster/messages: Announce, RequestAnswered
+use cluster/messages: Announce, ControllerMessage, reportIn, RequestAnswered, StateAge, noKnowledge
+use cluster/peers: Absence, isClean
+use cluster/replication/storage: isQuorumOf
+use cluster/scenarios/controller-rules: newcomer
 use cluster/revisions: CommitState, Revision
 use cluster/models/cibs: bare
 use cluster/models/scripted: ScriptedController, ScriptedReplicator, ScriptedServices, firstRing, nextRing
@@ -16,7 +19,7 @@ model SavingReplicator of ScriptedReplicator {
   nodes { Replicator { tracksCommits: true, awaitsSaves: true } }
 }
 
-fn hasReport(all: list<Announce>): bool = exists one in all: one.msg is StateReport(_, _)
+fn hasReport(all: list<Announce>): bool = exists one in all: reportIn(one.msg) != None
 
 scenario "a ring that lacks a node waits for the save of a newcomer, but not for that of a loss" on SavingController {
   run QuorumChanged(true, { 1, 2 }, 2, 2, 3) at 1
@@ -106,4 +109,50 @@ scenario "a lease is timed from its arrival, however long it has waited behind a
   expect emitted(LeaseExpired) == []
   settle for 200ms
   expect emitted(LeaseExpired) == [LeaseExpired("a")]
+}
+
+/// The report of node 2, whose daemon has seen node 3 shut down.
+fn believer(age: StateAge): ControllerMessage =
+  StatusReport(
+    firstRing,
+    newcomer() with { absences: { 3: Absence(seq: 2, clean: true, active: []) } },
+    noKnowledge with { stateAge: age }
+  )
+
+scenario "a daemon that may have forgotten a node's return does not take that node for clean" on SavingController {
+  run StateMayBeOutdated at 1
+  run Regular(firstRing, { 1, 2 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  settle for 5ms
+  run Announced(believer(AsSaved), from: 2) at 1
+  expect 1.phase == Acting and not isClean(1.replica.cluster.cib.nodes[2])
+}
+
+scenario "it does if the witness has had quorum, since the others would have fenced that" on SavingController {
+  run StateMayBeOutdated at 1
+  run Regular(firstRing, { 1, 2 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  settle for 5ms
+  run Announced(believer(SinceQuorum), from: 2) at 1
+  expect isClean(1.replica.cluster.cib.nodes[2])
+}
+
+scenario "so does a daemon whose predecessor has saved all" on SavingController {
+  run Regular(firstRing, { 1, 2 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  settle for 5ms
+  run Announced(believer(AsSaved), from: 2) at 1
+  expect isClean(1.replica.cluster.cib.nodes[2])
+}
+
+const weighted: Tally = Tally(votes: { 1: 3, 2: 1, 3: 1 }, total: 5, quorum: 3, expected: 5)
+const withDevice: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 3, quorum: 2, expected: 3)
+const tied: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 2, quorum: 2, expected: 2, favoured: Some(1))
+
+scenario "disks count by their nodes' votes" on SavingReplicator {
+  expect isQuorumOf(weighted, { 1 }) and not isQuorumOf(weighted, { 2, 3 })
+  expect isQuorumOf(withDevice, { 2 })
+    and not isQuorumOf(withDevice, {})
+    and not isQuorumOf(withDevice with { total: 2 }, { 2 })
+  expect isQuorumOf(tied, { 1 }) and not isQuorumOf(tied, { 2 })
 }

@@ -95,7 +95,7 @@ function countingAgent(calls: Calls): AgentSystem {
     random: Math.random,
     cores: 1,
     writePidFile: () => undefined,
-    openInFlight: () => ({ orphans: [], record: () => () => undefined }),
+    openInFlight: () => ({ orphans: [], record: () => ({ spawned: () => () => undefined, abandon: () => undefined }) }),
     find: ([root = ''], ...names) => ({ root, file: [root, ...names].join('/') }),
     spawn: async ({ args: [task = ''] }) => {
       calls[task] = (calls[task] ?? 0) + 1

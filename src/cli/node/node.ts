@@ -187,8 +187,8 @@ async function runConfigured(setup: Setup, node: Node, resources: boolean): Prom
   try {
     const afterHalt = resources && (await waitAfterHalt(setup, log))
     const live = await startLive({ ...(await liveOptions(setup, node, resources, log)), afterHalt })
-    const ended = live.ended.then(async how => {
-      if (how === 'halted' && resources) await recordHalt(setup.folder, realSystem)
+    const ended = live.ended.then(how => {
+      if (how === 'halted' && resources) recordHalt(setup.folder, realSystem)
       return how
     })
     logStalls(conf.totem.token, log)
@@ -202,21 +202,20 @@ async function runConfigured(setup: Setup, node: Node, resources: boolean): Prom
   }
 }
 
-/** This allows for a new ring and the start of a fencing, and is less than the 90 s for which systemd waits. */
-const absenceMs = 60_000
-
 /** After a halt, stays away so that the others can fence this node. Returns whether there was one. */
 async function waitAfterHalt({ folder, members }: Setup, log: Log): Promise<boolean> {
   const since = takeHaltRecord(folder, realSystem)
   if (since === undefined) return false
-  if (members.length > 1 && since < absenceMs) {
-    const left = `${Math.ceil((absenceMs - since) / 1000)} s`
+  const { absenceLeft } = await import('../../../gen/cluster/inheritance.ts')
+  const absence = absenceLeft(Math.floor(since), members.length)
+  if (absence > 0) {
+    const left = `${Math.ceil(absence / 1000)} s`
     log(
       'waiting',
       `the previous daemon ended with an error: joining in ${left}, unless this node is fenced first`,
       'warning',
     )
-    await sleep(absenceMs - since)
+    await sleep(absence)
   }
   return true
 }

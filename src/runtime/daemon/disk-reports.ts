@@ -1,4 +1,4 @@
-import type { Disk } from '../host/background-saves.ts'
+import { type Disk, slowDiskMs } from '../host/background-saves.ts'
 import type { Clock } from '../host/clock.ts'
 import type { Log } from '../host/log.ts'
 import type { Service } from './service.ts'
@@ -10,7 +10,6 @@ export interface DiskReports extends Service {
   readonly timeSave: (folder: string) => () => void
 }
 
-const slowSaveMs = 2000
 const bucketSeconds = [0.01, 0.1, 1, 10, Number.POSITIVE_INFINITY]
 
 export function diskReports(clock: Clock, log: Log): DiskReports {
@@ -25,7 +24,7 @@ export function diskReports(clock: Clock, log: Log): DiskReports {
       const [full, why] = [disk.isFull(), disk.failure()]
       const subject = `the disk of ${folder}`
       if (why !== undefined && !wasFailing)
-        log('disk', `${subject} does not take writes: ${why}. This node keeps running, and confirms no change`, 'error')
+        log('disk', `${subject} does not take writes: ${why}. This node keeps running, and stores no change`, 'error')
       if (why === undefined && wasFailing) log('disk', `${subject} takes writes again`)
       if (full && !wasFull)
         log(
@@ -48,13 +47,13 @@ export function diskReports(clock: Clock, log: Log): DiskReports {
     const seconds = (): number => (clock.now() - began) / 1000
     const warn = (took: string): void =>
       log('disk', `saving the state in ${folder} ${took}: the disk is slow`, 'warning')
-    const cancel = clock.after(slowSaveMs, () => disks.size > 0 && warn(`has taken ${seconds().toFixed(1)} s so far`))
+    const cancel = clock.after(slowDiskMs, () => disks.size > 0 && warn(`has taken ${seconds().toFixed(1)} s so far`))
     return () => {
       cancel()
       const took = seconds()
       totalSeconds += took
       for (const bucket of buckets) if (took <= bucket.limit) bucket.count++
-      if (1000 * took >= slowSaveMs) warn(`took ${took.toFixed(1)} s`)
+      if (1000 * took >= slowDiskMs) warn(`took ${took.toFixed(1)} s`)
     }
   }
 

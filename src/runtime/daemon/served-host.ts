@@ -25,6 +25,8 @@ export interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<Sto
   readonly folder?: string
   readonly trace?: string
   readonly saves: SaveOrder
+  /** Whether a sick disk is also noticed while nothing is saved. */
+  readonly probesDisk?: boolean
   /** The text of the corosync.conf from which the node was configured. */
   readonly file?: string | undefined
 }
@@ -57,7 +59,14 @@ export function openHost(node: Node, options: HostOptions, around: Surroundings)
   const { clock, files } = around.system
   const [{ stack }, { witness }] = [node, recorder]
   const store = openStore(folder, stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })
-  const saves = backgroundSaves(store, { stack, clock, files, witness, timing: () => disks.timeSave(folder) })
+  const saves = backgroundSaves(store, {
+    stack,
+    clock,
+    files,
+    witness,
+    timing: () => disks.timeSave(folder),
+    probes: options.probesDisk,
+  })
   const { save, isSettled, disk } = saves
   const outputs = witnessed(witness, { save, send, ...(multicast && { multicast }) })
   const sendWhenSaved: Ports['send'] = (to, message) =>

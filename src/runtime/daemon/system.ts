@@ -2,6 +2,7 @@ import { readFileSync, readlinkSync } from 'node:fs'
 import { ask, openControl } from '../control/control.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { type Files, realFiles } from '../host/files.ts'
+import { memoryPathOf, type RecordFolder, recordFolder } from '../host/memory-folder.ts'
 import { segmentFiles } from '../host/segment-files.ts'
 import { ownClock, type WitnessClock } from '../host/witness.ts'
 import type { KnetOptions } from '../ring/knet/transport.ts'
@@ -12,6 +13,8 @@ import { openUdp, type Transport } from '../ring/udp.ts'
 export interface System {
   readonly clock: Clock
   readonly files: Files
+  /** The memory-backed folder of the daemon that has this state folder. */
+  readonly memoryOf: (stateFolder: string) => RecordFolder
   readonly openUdp: typeof openUdp
   readonly openKnet: (options: KnetOptions) => Promise<Transport>
   readonly openLinks: OpenLinks
@@ -57,6 +60,7 @@ export const realRecording: RecordingSystem = { clock: ownClock, segmentFiles, c
 export const realSystem: System = {
   clock: realClock,
   files: realFiles,
+  memoryOf: stateFolder => recordFolder(memoryPathOf(stateFolder)),
   openUdp,
   openKnet,
   openLinks,

@@ -1,7 +1,7 @@
 import { changedMachines } from '../../core/durable.ts'
 import type { NodeState, Stack } from '../../core/stack.ts'
 import { type Clock, every } from './clock.ts'
-import { runInBackground } from './file-work.ts'
+import { type FileWork, runInBackground } from './file-work.ts'
 import type { Files } from './files.ts'
 import type { Store } from './store.ts'
 import type { Witness } from './witness.ts'
@@ -11,9 +11,11 @@ export interface Disk {
   readonly isFull: () => boolean
   /** Why saves fail, while they do. */
   readonly failure: () => string | undefined
+  /** Whether the last write has taken `slowDiskMs`, or the present one does. */
+  readonly isSlow: () => boolean
   /** Whether a state that is larger by this size could be saved now. No space is set aside for it. */
   readonly hasSpaceFor: (bytes: number) => boolean
-  /** The listener is called when `isFull` or `failure` changes. */
+  /** The listener is called when `isFull`, `failure` or `isSlow` changes. */
   readonly watch: (listener: () => void) => void
   /**
    * Calls back when the present durable state of this machine, or of all, is on disk, or with `false` if the disk does not take it. That
@@ -38,11 +40,15 @@ interface Options {
   readonly witness?: Witness | undefined
   /** Called when a save begins. Returns the function that is called at its end. */
   readonly timing: () => () => void
+  /** Whether the disk is tried now and then while nothing is saved. */
+  readonly probes?: boolean | undefined
 }
 
 /** A disk on which one call takes longer counts as failing until the save has ended. */
 export const hungDiskMs = 30_000
+export const slowDiskMs = 2000
 const diskCheckMs = 2000
+const probeMs = 16_000
 const maxWaiting = 10_000
 
 interface Waiter {
@@ -51,41 +57,62 @@ interface Waiter {
   readonly answer: (stored: boolean) => void
 }
 
-export function backgroundSaves(store: Store, { stack, clock, files, witness, timing }: Options): BackgroundSaves {
+export function backgroundSaves(
+  store: Store,
+  { stack, clock, files, witness, timing, probes }: Options,
+): BackgroundSaves {
   const listeners: (() => void)[] = []
   /** States are numbered. These are the versions in which each machine has last changed. */
   const changedIn = new Map<string | undefined, number>()
   const waiting: Waiter[] = []
   let latest: NodeState | undefined
   let [version, savedVersion] = [0, 0]
-  let [isSaving, isOpen] = [false, true]
+  let [isSaving, isOpen, isSlow] = [false, true, false]
+  let writtenAt = clock.now()
   let failure: string | undefined
-  let published: readonly unknown[] = [store.disk.isFull(), failure]
+  let published: readonly unknown[] = [store.disk.isFull(), failure, isSlow]
   let cancelTimeout = (): void => undefined
 
   function begin(): void {
     if (isSaving || !isOpen || !latest) return
-    isSaving = true
     const [saving, observed, timed] = [version, witness?.beginSave(), timing()]
+    write(store.saving(latest), observed?.during, error => {
+      observed?.end(error === undefined)
+      timed()
+      if (!error) savedVersion = saving
+    })
+  }
+
+  function write(
+    work: FileWork,
+    during = (stretch: () => void): void => stretch(),
+    then?: (error?: Error) => void,
+  ): void {
+    isSaving = true
+    const began = clock.now()
+    const cancelSlow = clock.after(slowDiskMs, () => {
+      isSlow = true
+      if (isOpen) publish()
+    })
     const around = (stretch: () => void): void => {
       cancelTimeout()
       // A later daemon may own the files by now.
       if (!isOpen) return
       cancelTimeout = clock.after(hungDiskMs, () => fail(`a write has not ended in ${hungDiskMs / 1000} s`))
-      if (observed) observed.during(stretch)
-      else stretch()
+      during(stretch)
     }
     const end = (error?: Error): void => {
       cancelTimeout()
-      observed?.end(error === undefined)
-      timed()
+      cancelSlow()
+      then?.(error)
       isSaving = false
+      writtenAt = clock.now()
+      isSlow = writtenAt - began >= slowDiskMs
       failure = error?.message
-      if (!error) savedVersion = saving
       if (!error && version > savedVersion) begin()
       publish()
     }
-    runInBackground(files, store.saving(latest), around).then(() => end(), end)
+    runInBackground(files, work, around).then(() => end(), end)
   }
 
   function fail(why: string): void {
@@ -95,7 +122,7 @@ export function backgroundSaves(store: Store, { stack, clock, files, witness, ti
 
   function publish(): void {
     answerWaiters()
-    const [before, now] = [published, [store.disk.isFull(), failure]]
+    const [before, now] = [published, [store.disk.isFull(), failure, isSlow]]
     published = now
     if (now.some((one, i) => one !== before[i])) for (const listener of listeners) listener()
   }
@@ -125,6 +152,7 @@ export function backgroundSaves(store: Store, { stack, clock, files, witness, ti
   const stopChecking = every(clock, diskCheckMs, () => {
     if (isSaving) return
     if (store.checkDisk() || failure !== undefined) begin()
+    else if (probes && clock.now() - writtenAt >= probeMs) write(store.probing())
     publish()
   })
 
@@ -134,6 +162,7 @@ export function backgroundSaves(store: Store, { stack, clock, files, witness, ti
     disk: {
       isFull: store.disk.isFull,
       failure: () => failure,
+      isSlow: () => isSlow,
       hasSpaceFor: bytes => failure === undefined && store.disk.hasSpaceFor(bytes),
       watch: listener => void listeners.push(listener),
       whenSaved: (answer, machine) => {

@@ -35,6 +35,8 @@ export interface Store {
   readonly save: (state: NodeState) => void
   /** The work of one such save. After an error it may be tried again. */
   readonly saving: (state: NodeState) => FileWork
+  /** Work that shows whether the disk takes writes, and changes nothing. */
+  readonly probing: () => FileWork
   /** Notices a full disk. Returns whether a save could now leave the reserve. */
   readonly checkDisk: () => boolean
   readonly disk: DiskSpace
@@ -149,6 +151,16 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
     complete = saved === state
   }
 
+  /** A full disk is left to `checkDisk`. */
+  function* probing(): FileWork {
+    try {
+      yield ['write', `${file}.new`, '\n']
+    } catch (error) {
+      if (!isNoSpace(error)) throw error
+    }
+    yield ['remove', `${file}.new`]
+  }
+
   function orHalt(write: () => void): void {
     try {
       write()
@@ -167,6 +179,7 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
     wasBlank: found?.kept === null && kept.state === undefined,
     save,
     saving,
+    probing,
     checkDisk: () => {
       const hasSpace = hasFreeSpace(0)
       full ||= !hasSpace

@@ -89,6 +89,7 @@ export async function startLive(given: LiveOptions): Promise<Live> {
         adapt: withCurrentCib,
         reserveBytes: largeReserveBytes,
         deferrable: 'CibStore',
+        probesDisk: true,
       }),
     })
     peers = createPeers({ names: new Map(), members: [], ...options }, transport, host)

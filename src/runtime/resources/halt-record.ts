@@ -1,35 +1,32 @@
-/*
- * systemd restarts a daemon that has halted, possibly before the other members have given it up. If the cause remains, it would then
- * hold up their transitions again and again, and never be fenced. So it leaves a record for its successor.
- */
+/* systemd restarts a daemon that has halted, so it leaves a record for its successor (see `spec/cluster/inheritance.mu`). */
 import path from 'node:path'
 import type { System } from '../daemon/system.ts'
-import { awaitWithTimeout } from '../host/clock.ts'
-import { type FileWork, runInBackground } from '../host/file-work.ts'
+import { readText } from '../host/state-file.ts'
 
-type Machine = Pick<System, 'files' | 'clock' | 'bootId'>
+type Machine = Pick<System, 'files' | 'memoryOf' | 'clock' | 'bootId'>
 
-const fileIn = (folder: string): string => path.join(folder, 'halted')
-const writeMs = 200
+const name = 'halted'
 
-/** Only the same boot reads the record, so it need not wait for the disk. */
-export async function recordHalt(folder: string, { files, clock, bootId }: Machine): Promise<void> {
-  function* writing(): FileWork {
-    yield ['write', fileIn(folder), JSON.stringify({ boot: bootId(), at: clock.now() })]
+/** Only the same boot reads the record, so it needs no disk. */
+export function recordHalt(folder: string, { memoryOf, clock, bootId }: Machine): void {
+  try {
+    memoryOf(folder).write(name, JSON.stringify({ boot: bootId(), at: clock.now() }))
+  } catch {
+    // The successor then joins at once.
   }
-  await awaitWithTimeout(
-    clock,
-    writeMs,
-    runInBackground(files, writing()).catch(() => undefined),
-  )
 }
 
 /** The milliseconds since the previous daemon has halted, if it has in this boot. It removes the record. */
-export function takeHaltRecord(folder: string, { files, clock, bootId }: Machine): number | undefined {
+export function takeHaltRecord(folder: string, { files, memoryOf, clock, bootId }: Machine): number | undefined {
+  const memory = memoryOf(folder)
+  // Release 0.6.0 has it in the state folder.
+  const file = path.join(folder, name)
   try {
-    const text = files.read(fileIn(folder))
-    files.remove?.(fileIn(folder))
-    const { boot, at } = JSON.parse(text)
+    const kept = memory.read(name)
+    const text = kept ?? readText(files, file)
+    if (kept !== undefined) memory.remove(name)
+    else if (text !== undefined) files.remove?.(file)
+    const { boot, at } = JSON.parse(text ?? '{}')
     return boot === bootId() && at <= clock.now() ? clock.now() - at : undefined
   } catch {
     return undefined

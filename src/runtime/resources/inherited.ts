@@ -7,33 +7,36 @@ import {
   inheritedRecordBefore,
 } from '../../../gen/cluster/agent-calls.ts'
 import { activeInstances } from '../../../gen/cluster/gate/roles.ts'
+import { mayBeThisBoot } from '../../../gen/cluster/inheritance.ts'
 import { type Instance, type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
-import { mapOf, rec } from '../../core/value.ts'
+import { rec, setOf } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
-import type { FileWork } from '../host/file-work.ts'
+import { sha256 } from '../host/checksum.ts'
+import { replacing } from '../host/file-work.ts'
+import type { Files } from '../host/files.ts'
+import { readText } from '../host/state-file.ts'
 import { activeRecordFile } from './active-record.ts'
 import type { ActionResult, Operation } from './agents/operation.ts'
 import type { ResourceContext } from './context.ts'
 import { instanceOf, parametersOf } from './operations.ts'
-import { rememberedFile } from './remembered-instances.ts'
+import type { Records } from './records.ts'
 
 /**
  * Resources outlive a daemon that is killed, or stopped in maintenance mode. If the CIB drops or changes one meanwhile, only the
- * parameters of its start can find it again, so they are kept in the state folder.
+ * parameters of its start can find it again, so they are recorded. `spec/cluster/inheritance.mu` decides what the records mean.
  */
 export interface Inheritance {
-  /** Reports to the controller the resources that were active under the previous daemon. */
+  /** Reports the records of the previous daemon. */
   readonly announce: () => void
   readonly probeOf: (job: Job) => Operation | undefined
   /** Called before each agent call, and again with its result. */
   readonly note: (job: Job, operation: Operation, result?: ActionResult) => void
-  /** The recorded instances that were active since the machine has booted. Without boot ids, that may be any. */
-  readonly activeSinceBoot: () => readonly Instance[]
   /** Stores the gate's records of this node, if they have changed. */
   readonly remember: (records: NodeRoles | undefined) => void
   /** An operator has confirmed that the instance is stopped. */
   readonly forget: (instance: Instance) => void
-  readonly close: () => void
+  /** `isSaved`: the durable state is on disk, and will not change any more. */
+  readonly close: (isSaved: boolean) => Promise<void>
 }
 
 type NodeRoles = Parameters<typeof activeInstances>[0]
@@ -51,66 +54,122 @@ interface Entry {
 
 /** Writes are delayed by this time, or by 1 ms for each entry if that is longer, so that a burst of starts causes few of them. */
 const coalescingMs = 200
-const retryMs = 5000
+const names = {
+  active: 'active-resources.json',
+  /** The instances that the gate remembers on this node, and whose parameters are unknown. A node learns of them from the ring. */
+  remembered: 'remembered-instances.json',
+  lastBoot: 'last-boot',
+  finishedStart: 'finished-start',
+} as const
+/** In memory, each entry has a file of its own, so that a start does not write the whole list. */
+const entryPrefix = 'active-'
 
-export function inheritance(folder: string, context: ResourceContext): Inheritance {
+/** `starts` is the number of earlier starts of this node. */
+export function inheritance(records: Records, starts: number, context: ResourceContext): Inheritance {
   const { cluster, here } = context
-  return inheritanceOf(folder, context, ({ name }) => JSON.stringify([...parametersOf(cluster(), here(), name)].sort()))
+  return inheritanceOf(records, starts, context, ({ name }) =>
+    JSON.stringify([...parametersOf(cluster(), here(), name)].sort()),
+  )
 }
 
 /** `configuredNow` is a text that changes with the parameters of the resource. */
 export function inheritanceOf(
-  folder: string,
-  { sendSignal, log, system, writer }: Pick<ResourceContext, 'sendSignal' | 'log' | 'system' | 'writer'>,
+  records: Records,
+  starts: number,
+  { sendSignal, log, system }: Pick<ResourceContext, 'sendSignal' | 'log' | 'system'>,
   configuredNow: (job: Job) => string,
 ): Inheritance {
-  const file = path.join(folder, 'active-resources.json')
+  const { memory, bootOf } = records
+  const file = path.join(records.folder, names.active)
   const stored = activeRecordFile(system.files, file)
-  const entries = new Map(load().map(one => [instanceOf(one.probe), one]))
+  const inMemory = memory.names().filter(name => name.startsWith(entryPrefix))
+  const found = [
+    loadEntries(stored.load),
+    ...inMemory.map(name => loadEntries(() => [JSON.parse(memory.read(name) ?? '')])),
+  ]
+  const entries = new Map(found.flat().map(one => [instanceOf(one.probe), one]))
   const reloading = new Map<string, string>()
   const boot = system.bootId()
-  const remembered = rememberedFile(system.files, folder, boot, text => log('resource', text, 'warning'))
-  const isSinceBoot = (entry?: Entry) => entry !== undefined && (!boot || !entry.boot || entry.boot === boot)
-  /** Null until the controller has merged its records with those of a ring. */
+  const remembered = records.load(
+    names.remembered,
+    rememberedIn,
+    'only the other members may still know of its instances',
+  )
+  const finishedStart = takeFinishedStart(system.files, path.join(records.folder, names.finishedStart))
+  let lastRemembered = printRemembered(remembered?.instances ?? [])
   let roles: NodeRoles | undefined | null = null
-  let [failing, isOpen] = [false, true]
   let cancel: (() => void) | undefined
 
-  function load(): readonly Entry[] {
+  function loadEntries(read: () => Json): readonly Entry[] {
     try {
-      return (stored.load() as Record<string, Json>[]).map(entryOf)
+      return (read() as Record<string, Json>[]).map(entryOf)
     } catch {
       // The error is not logged, because it could quote secret parameters.
-      log(
-        'resource',
-        `${file} is unreadable: resources that were removed or changed since the last run are not looked for`,
-        'warning',
-      )
+      const text = `${file} is unreadable: resources that were removed or changed since the last run are not looked for`
+      log('resource', text, 'warning')
       return []
     }
   }
 
-  function withoutEntry(): readonly Instance[] {
-    if (roles === null) return remembered.loaded
-    return roles ? activeInstances(roles).items.filter(one => !isSinceBoot(entries.get(instanceOf(one)))) : []
+  function printRemembered(instances: readonly Instance[]): string {
+    return JSON.stringify({ boot, instances: instances.map(({ name, number }) => ({ name, number })) })
+  }
+
+  function setEntry(resource: string, entry: Entry | undefined): void {
+    const name = entryPrefix + sha256(resource)
+    if (entry) {
+      entries.set(resource, entry)
+      records.keep(name, JSON.stringify(jsonOf(entry)))
+    } else if (entries.delete(resource)) memory.remove(name)
+    else return
+    saveSoon()
+  }
+
+  function saveSoon(): void {
+    cancel ??= system.clock.after(Math.max(coalescingMs, entries.size), save)
   }
 
   function save(): void {
     if (!cancel) return
     cancel()
     cancel = undefined
-    writer.update(file, saving, error => {
-      if (!failing) log('resource', `cannot update ${file}: ${error.message}`, 'warning')
-      failing = true
-      if (isOpen) cancel ??= system.clock.after(retryMs, save)
-    })
+    records.store(names.active, () => stored.save([...entries.values()].map(jsonOf)))
+    saveRemembered()
   }
 
-  function* saving(): FileWork {
-    const all = [...entries.values()].map(one => ({ ...one, probe: encode(JobShape, one.probe) }))
-    yield* stored.save(all as unknown as Json)
-    while (remembered.differsFrom(withoutEntry())) yield* remembered.save(withoutEntry())
-    failing = false
+  /** Nothing is known until the controller has merged its records with those of a ring. */
+  function saveRemembered(): void {
+    if (roles === null) return
+    const hasEntry = (one: Instance): boolean =>
+      entries.has(instanceOf(one)) && mayBeThisBoot(bootOf(entries.get(instanceOf(one))?.boot))
+    const text = printRemembered(roles ? activeInstances(roles).items.filter(one => !hasEntry(one)) : [])
+    if (text !== lastRemembered) records.write(names.remembered, text)
+    lastRemembered = text
+  }
+
+  function announce(): void {
+    const lastBoot = records.load(
+      names.lastBoot,
+      text => /^(.+)\n$/.exec(text)?.[1],
+      'no reset of this machine is proven',
+    )
+    const active = [...entries.values()].map(({ probe, configured, boot }) =>
+      rec({ probe, changed: configured !== configuredNow(probe), boot: bootOf(boot) }),
+    )
+    if (boot && lastBoot !== boot) records.write(names.lastBoot, `${boot}\n`)
+    // The predecessor's disk may not have taken them, or its release may not have kept them in memory.
+    for (const [resource, entry] of [...entries]) setEntry(resource, entry)
+    sendSignal(
+      rec({
+        kind: 'RecordsFound',
+        lastStart: bootOf(lastBoot),
+        active: setOf(active),
+        remembered: setOf(remembered?.instances ?? []),
+        rememberedIn: bootOf(remembered?.boot),
+        starts,
+        finishedStart,
+      }),
+    )
   }
 
   function note(job: Job, operation: Operation, result?: ActionResult): void {
@@ -125,7 +184,7 @@ export function inheritanceOf(
     if (configured !== undefined) reloading.delete(resource)
     if (change === 'Remember') {
       const kept = [...meta].filter(([name]) => name !== 'name' && !name.startsWith('notify_'))
-      entries.set(resource, {
+      setEntry(resource, {
         probe: inheritedProbe(job),
         configured: configured ?? configuredNow(job),
         parameters: [...parameters],
@@ -139,38 +198,23 @@ export function inheritanceOf(
       job.task === 'monitor' &&
       foundActive(result.status, result.code)
     )
-      entries.set(resource, { ...entry, boot })
-    else if (change === 'Keep' || !entries.delete(resource)) return
-    saveSoon()
-  }
-
-  function saveSoon(): void {
-    cancel ??= system.clock.after(Math.max(coalescingMs, entries.size), save)
+      setEntry(resource, { ...entry, boot })
+    else if (change === 'Forget') setEntry(resource, undefined)
   }
 
   return {
     note,
-    activeSinceBoot: () =>
-      [...entries.values()]
-        .filter(isSinceBoot)
-        .map(({ probe: { name, number } }) => rec({ name, number }) as Instance)
-        .concat(remembered.loaded),
-    remember: records => {
-      if (records === roles) return
-      roles = records
-      if (!cancel && remembered.differsFrom(withoutEntry())) saveSoon()
+    announce,
+    remember: now => {
+      if (now === roles) return
+      roles = now
+      if (!cancel) saveRemembered()
     },
-    forget: instance => {
-      if (entries.delete(instanceOf(instance))) saveSoon()
-    },
-    close: () => {
-      isOpen = false
+    forget: instance => setEntry(instanceOf(instance), undefined),
+    close: isSaved => {
       save()
-    },
-    announce: () => {
-      const probes = [...entries.values()].map(one => [one.probe, one.configured !== configuredNow(one.probe)] as const)
-      const sameBoot = [...entries.values()].some(one => boot && one.boot === boot)
-      if (probes.length > 0) sendSignal(rec({ kind: 'Inherited', probes: mapOf(probes), sameBoot }))
+      if (isSaved) records.store(names.finishedStart, file => replacing(file, `${starts + 1}\n`))
+      return records.close(entries.size === 0 && lastRemembered === printRemembered([]))
     },
     probeOf: job => {
       const { task, interval } = job
@@ -196,6 +240,33 @@ export function inheritanceOf(
 function isCallOf(entry: Entry | undefined, { standard, provider, type, parameters }: Operation): boolean {
   if (entry?.probe.class !== standard || entry.probe.provider !== provider || entry.probe.type !== type) return false
   return isDeepStrictEqual(new Map(entry.parameters), new Map(parameters))
+}
+
+/** The record counts only if it could be removed, so that no later daemon takes it for that of its predecessor. */
+function takeFinishedStart(files: Files, file: string): number {
+  try {
+    const number = /^(\d{1,15})\n$/.exec(readText(files, file) ?? '')?.[1]
+    if (number === undefined) return 0
+    files.remove?.(file)
+    files.syncFolder(path.dirname(file))
+    return Number(number)
+  } catch {
+    return 0
+  }
+}
+
+function jsonOf(entry: Entry): Json {
+  return { ...entry, probe: encode(JobShape, entry.probe) } as unknown as Json
+}
+
+function rememberedIn(text: string): { readonly boot: string | undefined; readonly instances: readonly Instance[] } {
+  const { boot, instances } = JSON.parse(text)
+  return { boot: typeof boot === 'string' ? boot : undefined, instances: instances.map(checkedInstance) }
+}
+
+function checkedInstance({ name, number }: Instance): Instance {
+  if (typeof name !== 'string' || !(number === null || Number.isSafeInteger(number))) throw new TypeError('malformed')
+  return rec({ name, number })
 }
 
 function entryOf({ probe, configured, parameters, meta, boot }: Record<string, Json>): Entry {

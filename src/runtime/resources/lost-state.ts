@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { verdictOnFolder } from '../../../gen/cluster/inheritance.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { replaceFile } from '../host/file-work.ts'
 import { type Files, isNoSpace, unusedName } from '../host/files.ts'
@@ -47,10 +48,10 @@ export function salvage(files: Files, folder: string, self: NodeId, log: Log): S
     }
   }
 
-  if (!exists(state)) {
-    if ([copy, `${state}.reserve-1`, path.join(folder, 'active-resources.json')].some(exists))
-      takeOver(`${state} is missing: it was deleted, or this is the folder of another node`)
-  } else if (exists(owner) && files.read(owner) !== String(self)) {
+  const wasUsed = [copy, `${state}.reserve-1`, path.join(folder, 'active-resources.json')].some(exists)
+  const verdict = verdictOnFolder(self, exists(state), wasUsed, exists(owner) ? Number(files.read(owner)) || 0 : null)
+  if (verdict === 'StateMissing') takeOver(`${state} is missing: it was deleted, or this is the folder of another node`)
+  if (verdict === 'StateOfOtherUser') {
     const outdated = unusedName(files, count => `${state}.outdated-${count}`)
     files.rename(state, outdated)
     takeOver(`${state} is kept as ${outdated}, because another node id has used this folder since`)

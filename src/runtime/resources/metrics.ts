@@ -18,6 +18,7 @@ import { configurationOf } from './configuration.ts'
 import { type FencingEvent, fenceHistoryOf } from './fence-history.ts'
 import { machineState } from './machines.ts'
 import { shownAttributes } from './status.ts'
+import { sickDisksOf } from './storage.ts'
 
 /** The metrics that ha_cluster_exporter derives from crm_mon and cibadmin, with its names and labels, and the fencing history. */
 export function resourceMetrics({ node, state }: Pick<Host, 'node' | 'state'>): Service {
@@ -54,9 +55,13 @@ function otherMetrics(node: Node, state: NodeState, cluster: Cluster): Metric[] 
       .filter(([name]) => name !== 'standby')
       .map(([name, value]): Sample => [{ node: one.name, name, value }, 1]),
   )
+  const sickDisks = [...sickDisksOf(node, state)].map(
+    ([id, condition]): Sample => [{ node: nameIn(cluster, id), condition }, 1],
+  )
   const changed = machineState(node, state, 'Replicator')?.loaded.at(0)?.edits.history.at(0)?.remark.at
   const armed = machineState(node, state, 'WatchdogWitness')?.deadlines
   return [
+    gauge('muster_disk_sick', 'The members whose disks are slow, full or failing; always 1.', sickDisks),
     gauge(named('node_attributes'), 'The attributes of each node; always 1.', attributes),
     counter(named('config_last_change'), 'When the CIB last changed.', changed === undefined ? [] : [[{}, changed]]),
     ...fencingMetrics(fenceHistoryOf(node, state)),

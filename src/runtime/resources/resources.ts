@@ -3,7 +3,7 @@ import type { LeaseExpired } from '../../../gen/cluster/leases.ts'
 import type { ApplyRequest, Cluster, Loaded } from '../../../gen/cluster/messages.ts'
 import { tags } from '../../../gen/tags.ts'
 import type { Named } from '../../core/machine.ts'
-import { rec, setOf } from '../../core/value.ts'
+import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import { reporting, tryToReport } from '../daemon/reporting.ts'
 import { answering, type Handlers, type Service } from '../daemon/service.ts'
@@ -34,10 +34,10 @@ import { fencing } from './fencing.ts'
 import { inheritance } from './inherited.ts'
 import { introductionLog } from './introductions.ts'
 import { jobs } from './jobs.ts'
-import { recordBoot } from './last-boot.ts'
 import { machineState } from './machines.ts'
 import { nodelistLog } from './nodelist.ts'
 import { operatorRequests } from './operator/service.ts'
+import { openRecords } from './records.ts'
 import { dispatching } from './remote/dispatch.ts'
 import { type ClusterRequest, createRequests, type Requests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
@@ -74,6 +74,8 @@ export type WithTools = (
 
 interface ResourcesOptions extends RequestsOptions {
   readonly folder: string
+  /** The number of earlier starts, according to the stored state. */
+  readonly starts?: number
   /** Needed if the machine `Replicator` has `checksStorage`. */
   readonly disk?: Disk
   /** Ends the daemon. */
@@ -108,15 +110,8 @@ export function createResources(options: ResourcesOptions): Resources {
   const here = () => cluster().hosts.get(node.self) ?? -1
   const writer = fileWriter(system.files)
   const context = { writer, cluster, here, executor: guarded(executor, cluster), sendSignal, log, system }
-  const record = inheritance(options.folder, context)
-  const announce = (): void => {
-    const { files, bootId } = context.system
-    if (!recordBoot(files, options.folder, bootId())) context.sendSignal(rec({ kind: 'ResetUnproven' }))
-    record.announce()
-    const instances = setOf(record.activeSinceBoot())
-    if (instances.size > 0) context.sendSignal(rec({ kind: 'ActiveSinceBoot', instances }))
-  }
-  const inherited = { ...record, announce }
+  const records = openRecords(options.folder, context)
+  const inherited = inheritance(records, options.starts ?? 0, context)
   const running = jobs(context, inherited)
   const attributes = attributeRequests(options, context)
   const requests = createRequests({ ...options, beforeChange: attributes.revealFor }, context)
@@ -125,12 +120,12 @@ export function createResources(options: ResourcesOptions): Resources {
   const tickets = ticketRequests(options, context, requests.order)
   const actions = actionCounts(context)
   const confirmations = roleConfirmations(
-    { self: node.self, controller, order: requests.order, forget: record.forget },
+    { self: node.self, controller, order: requests.order, forget: inherited.forget },
     context,
   )
   const guards = safeguards(context, () => controller().ringProtocol)
   const plans = failedPlans(controller, log)
-  const sbd = sbdNodes(options.folder, context, {
+  const sbd = sbdNodes(records, context, {
     setOwn: attributes.setOwn,
     members: () => machineState(node, state(), 'Attributes')?.holders ?? [],
   })
@@ -145,7 +140,7 @@ export function createResources(options: ResourcesOptions): Resources {
       released = true
     },
     // The controller emits `RosterChanged` under this name after each event.
-    [tags.RosterChanged]: () => record.remember(controller().roles.get(node.self)),
+    [tags.RosterChanged]: () => inherited.remember(controller().roles.get(node.self)),
     Loaded: signal =>
       tryToReport(log, () => {
         for (const text of options.storedCost?.((signal as Loaded).cluster.cib) ?? [])
@@ -224,13 +219,14 @@ export function createResources(options: ResourcesOptions): Resources {
       return Promise.race([gone, hurried])
     },
     close: async () => {
+      let isSaved = false
+      options.disk?.whenSaved(stored => (isSaved = stored), 'Controller')
       stopTicking()
       sbd.close()
       operator.close()
       running.close()
       await Promise.all([executor.close(), alerts.close()])
-      inherited.close()
-      await writer.idle()
+      await inherited.close(isSaved)
     },
   }
 }

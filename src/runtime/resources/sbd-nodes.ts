@@ -1,4 +1,3 @@
-import path from 'node:path'
 import type { AttributesChanged, Departing } from '../../../gen/cluster/messages.ts'
 import { agreedSbdNodes, announcesSbd, type SbdAnnouncement, sbdNodesAfter } from '../../../gen/cluster/sbd-fencing.ts'
 import { tags } from '../../../gen/tags.ts'
@@ -6,9 +5,8 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { mapOf, rec, type SortedSet, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
-import { type FileWork, replacing } from '../host/file-work.ts'
-import { readText } from '../host/state-file.ts'
 import type { ResourceContext } from './context.ts'
+import type { Records } from './records.ts'
 
 interface SbdNodes extends Listener {
   /** The nodes that ran sbd when each member last saw them. */
@@ -26,31 +24,18 @@ const knownAttribute = '#sbd-nodes'
 const pollMs = 2000
 
 /** Announces this node's sbd, and stores the announcements of all nodes, for `spec/cluster/sbd-fencing.mu`. */
-export function sbdNodes(
-  folder: string,
-  { system, log, writer }: ResourceContext,
-  { members, setOwn }: Attributes,
-): SbdNodes {
-  const { sbdRuns, files, clock } = system
-  const file = path.join(folder, 'sbd-nodes.json')
-  let known = load()
-  let stored: string | undefined = known.items.join()
+export function sbdNodes(records: Records, { system }: ResourceContext, { members, setOwn }: Attributes): SbdNodes {
+  const { sbdRuns, clock } = system
+  const file = 'sbd-nodes.json'
+  const parse = (text: string): NodeId[] => JSON.parse(text).filter(Number.isSafeInteger)
+  let known = setOf(records.load(file, parse, 'no node is fenced by sbd until it has been seen again') ?? [])
+  let stored = known.items.join()
   let announcements: (readonly [NodeId, SbdAnnouncement])[] = []
   let leavesResources = false
 
   function announce(): void {
     setOwn(knownAttribute, known.items.join() || null)
     setOwn(runsAttribute, announcesSbd(sbdRuns?.() === true, leavesResources) ? 'running' : null)
-  }
-
-  /** Without the list, no node is fenced by sbd until it has been seen again. */
-  function load(): SortedSet<NodeId> {
-    try {
-      return setOf((JSON.parse(readText(files, file) ?? '[]') as NodeId[]).filter(Number.isSafeInteger))
-    } catch (error) {
-      log('fencing', `${file} is unreadable: ${(error as Error).message}`, 'warning')
-      return setOf([])
-    }
   }
 
   function note({ written }: AttributesChanged): void {
@@ -63,16 +48,7 @@ export function sbdNodes(
     if (known.items.join() === stored) return
     clock.soon(announce)
     stored = known.items.join()
-    writer.update(file, saving, error => {
-      log('fencing', `cannot update ${file}: ${error.message}`, 'warning')
-      stored = undefined
-    })
-  }
-
-  function* saving(): FileWork {
-    // An older list might name a node that has stopped its sbd, so it must not outlast a slow or failed write.
-    yield ['remove', file]
-    yield* replacing(file, JSON.stringify(known.items))
+    records.write(file, JSON.stringify(known.items))
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {

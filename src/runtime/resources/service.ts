@@ -33,7 +33,7 @@ export interface ResourceServiceOptions {
 /** The resource manager of a ring node whose state is in `folder`. */
 export function resourceService(
   daemon: Assembly,
-  { node, configured, state, sendSignal, disk, witness }: ServedHost,
+  { node, configured, state, sendSignal, disk, witness, incarnation }: ServedHost,
   { folder, control = controlPath(folder), agents = realAgents, planner }: ResourceServiceOptions,
   members: () => readonly Member[],
   withTools: WithTools,
@@ -65,6 +65,7 @@ export function resourceService(
     tools,
     state: path.resolve(folder),
     inFlight: path.join(folder, 'in-flight'),
+    memory: system.memoryOf(folder),
     log: text => log('agent', text, severityOfAgentLine(text)),
   })
   const resources = createResources({
@@ -81,6 +82,7 @@ export function resourceService(
     system,
     folder,
     disk,
+    starts: incarnation,
     stop: daemon.stop,
     withTools,
   })

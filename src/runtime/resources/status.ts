@@ -39,7 +39,7 @@ import { conflictText } from './revisions.ts'
 import { safeguardNotes } from './safeguards.ts'
 import { lockNotes } from './shutdown-locks.ts'
 import { inStandbyOnFail, type ResourceStatus, resourceStatuses } from './status-resources.ts'
-import { fullDiskNotes } from './storage.ts'
+import { diskNotes } from './storage.ts'
 import { storageNotes } from './storage-notes.ts'
 import { ticketNotes } from './ticket-notes.ts'
 import { timeZoneNotes } from './time-zone.ts'
@@ -161,7 +161,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...safeguardNotes(controller),
       ...namingNotes(node, state),
       ...(phase === 'Acting' ? coverageNotes(node, state, replica.cluster, resources) : []),
-      ...fullDiskNotes(node, state),
+      ...diskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
       ...deletionNotes(cib, resources),

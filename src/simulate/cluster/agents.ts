@@ -1,10 +1,10 @@
 import path from 'node:path'
 import type { Clock } from '../../runtime/host/clock.ts'
 import type { ProcessWitness } from '../../runtime/host/witness.ts'
-import { type InFlightSystem, openInFlight } from '../../runtime/resources/agents/in-flight.ts'
+import { type InFlightSystem, inFlightIn } from '../../runtime/resources/agents/in-flight.ts'
 import type { AgentSystem, Outcome, Program, RunControl } from '../../runtime/resources/agents/program.ts'
-import { changeInPool } from './delays.ts'
 import { fenceAgent } from './fence-agent.ts'
+import { memoryOf } from './memory.ts'
 import { type Behaviour, resourceAgent } from './resource-agent.ts'
 import { showsSbd } from './sbd.ts'
 import { whenRunning } from './system.ts'
@@ -19,7 +19,8 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
     random: () => machine.r.next() / 2 ** 32,
     ...(machine.site?.hasSbd && { sbdRuns: () => showsSbd(world, machine) }),
     writePidFile: () => undefined,
-    openInFlight: (folder, log) => openInFlight(folder, log, inFlightSystem(world, process, clock)),
+    openInFlight: (folder, log, memory = memoryOf(process, folder)) =>
+      inFlightIn(memory, log, inFlightSystem(process, clock)),
     find: ([root = ''], ...names) => ({ root, file: [root, ...names].join('/') }),
     spawn: async (program, control) => {
       if (control.signal.aborted || !process.alive) return { kind: 'cancelled', stuck: false }
@@ -34,17 +35,10 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
   }
 }
 
-function inFlightSystem(world: World, process: Process, clock: Clock): InFlightSystem {
-  const { machine } = process
-  const { disk } = machine
+function inFlightSystem({ machine }: Process, clock: Clock): InFlightSystem {
   const agentWith = (pid: number): RunningAgent | undefined => [...machine.agents].find(one => one.pid === pid)
   return {
-    names: folder =>
-      [...disk.contents().keys()].flatMap(file => (path.dirname(file) === folder ? path.basename(file) : [])),
-    read: disk.read,
-    removeNow: file => disk.remove?.(file),
-    write: (file, text) => changeInPool(world, process, clock, 'cached', () => disk.writeCached(file, text)),
-    remove: file => changeInPool(world, process, clock, 'cached', () => disk.remove?.(file)),
+    hasLeaderSince: () => [...machine.agents].some(one => !one.parent.alive),
     processState: pid => (agentWith(pid) ? { kind: 'running', since: String(machine.bootedAt) } : { kind: 'gone' }),
     killGroup: pid => agentWith(pid)?.kill(),
     sinceBoot: clock.now,

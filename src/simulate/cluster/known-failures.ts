@@ -6,11 +6,9 @@
 import { tentativeVersion } from '../../../gen/ticket/members/lists.ts'
 import type { ElectorateChanged } from '../../../gen/ticket/members/signals.ts'
 import { same } from '../../core/value.ts'
-import { diskAftermath } from './availability.ts'
 import type { HarmlessSteps } from './harmless-steps.ts'
 import { isOutvoted } from './registry-files.ts'
-import { diskKinds } from './schedule.ts'
-import { folders, hadFault, type Machine, type Process, type World } from './world.ts'
+import type { Machine, Process, World } from './world.ts'
 
 export interface KnownFailure {
   readonly name: string
@@ -28,25 +26,6 @@ export interface KnownFailure {
 const twoOwners = ['once', 'revokedIsStopped']
 
 export const knownFailures: readonly KnownFailure[] = [
-  {
-    name: 'forgotten-agent',
-    summary: 'a restarted daemon does not wait for an agent whose record has not reached the disk',
-    harm: 'once',
-    passing: ['oneAtATime'],
-    fatal: ['once', 'recovers', 'noNeedlessStop'],
-    watch: watchForgottenAgents,
-  },
-  {
-    name: 'disk-veto',
-    summary: 'one sick disk refuses or delays all changes of the CIB, also those of agents',
-    harm: 'replicasFollow',
-    passing: ['changesSucceed', 'replicasFollow'],
-    fatal: [],
-    watch: world => property =>
-      property === 'replicasFollow'
-        ? world.known.some(one => one.property === 'changesSucceed')
-        : world.machines.some(one => one.site && hadFault(world, one, diskKinds, diskAftermath)),
-  },
   {
     name: 'resumed-site',
     summary: 'a site whose clock stood still in a pause acts on its lease after another site has taken over',
@@ -93,19 +72,6 @@ export function recogniseKnownFailures(world: World, steps: HarmlessSteps, sough
       endsRun: cause.fatal.includes(property) || (cause.name === sought && cause.harm === property),
     }
   }
-}
-
-function watchForgottenAgents(world: World): () => boolean {
-  let isForgotten = false
-  world.observers.push({
-    started: ({ machine: { agents, disk }, unit }) => {
-      const isRecorded = (pid: number): boolean =>
-        disk.contents().get(`${folders.node}/in-flight/${pid}`)?.endsWith('}') === true
-      const actions = unit === 'node' ? [...agents].filter(one => one.instance !== undefined && !one.onlyReads) : []
-      isForgotten ||= actions.some(one => !isRecorded(one.pid))
-    },
-  })
-  return () => isForgotten
 }
 
 /** Whether a lease from before a pause may still be running by this machine's clock, or its resources may still be stopping. */

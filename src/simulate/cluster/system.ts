@@ -15,6 +15,7 @@ import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/ud
 import type { Json } from '../../trace/values.ts'
 import { filesOf } from './delays.ts'
 import { failure } from './disk.ts'
+import { memoryOf } from './memory.ts'
 import type { Unit } from './schedule.ts'
 import { type Datagram, faultOn, type Machine, memberOf, type Process, type World } from './world.ts'
 
@@ -34,6 +35,7 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
   return {
     clock,
     files: filesOf(world, process, clock),
+    memoryOf: folder => memoryOf(process, folder),
     bootId: () => String(process.machine.bootedAt),
     openUdp,
     openKnet: options => openKnet({ ...options, soon: clock.soon, system: { bind, clock } }),

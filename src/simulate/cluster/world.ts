@@ -73,6 +73,8 @@ export interface Machine {
   /** The machine's own random number generator. */
   readonly r: Random
   readonly disk: Disk
+  /** The records in memory-backed storage, by state folder. */
+  readonly memory: Map<string, Map<string, string>>
   /** The speed of its clocks relative to true time. */
   readonly rate: number
   readonly processes: Map<Unit, Process>
@@ -302,6 +304,7 @@ export function setPower(world: World, machine: Machine, on: boolean): void {
     ]
     machine.health.clear()
     machine.revivals.clear()
+    machine.memory.clear()
     machine.disk.losePower()
   }
   for (const one of world.observers) one.power?.(machine)

@@ -22,6 +22,7 @@ import {
   type ControllerMessage,
   type RunAgent,
   RunAgentShape,
+  reportIn,
 } from '../../../cluster/messages.ts'
 import { type OperationsOverlap, OperationsOverlapShape } from '../../../cluster/models/world.ts'
 import { $hashes } from '../../../hashes.ts'
@@ -36,10 +37,8 @@ import { type QuorumChanged, QuorumChangedShape } from '../../../votequorum/mess
 const file = 'spec/cluster/models/contracts/controller.mu'
 
 export function reportsNoQuorum(msg: ControllerMessage): boolean {
-  if (msg.kind === 'Brings') {
-    const { report } = msg
-    return !report.quorate
-  }
+  const it = reportIn(msg)
+  if (it !== null) return !it.report.quorate
   return msg.kind === 'HasQuorum' && msg.now === false
 }
 

@@ -12,6 +12,7 @@ import {
   emptyMap,
   emptySet,
   given,
+  has,
   indices,
   size,
   take,
@@ -172,7 +173,10 @@ export function mayBeNext(open: List<OpenQuestion>, one: OpenQuestion): boolean 
   return true
 }
 
-export interface AnyDiskConfig {}
+export interface AnyDiskConfig {
+  /** These disks give no answer of their own once they have been given a change. */
+  readonly hangsAt: SortedSet<NodeId>
+}
 
 export interface AnyDiskState {
   /** What a restart may find, oldest first. */
@@ -254,7 +258,7 @@ function onReadyToExit(x: AnyDiskWork): void {
 
 function onStart(x: AnyDiskWork): void {
   const { state } = x
-  const found = itemAt(state.versions, Math.min(state.survivor, size(state.versions) - 1), '61:17')
+  const found = itemAt(state.versions, Math.min(state.survivor, size(state.versions) - 1), '66:17')
   state.survivor = x.wrote(7, 0)
   state.versions = x.wrote(8, List.of<DiskContents>(found))
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: found.stored }))
@@ -317,16 +321,16 @@ function onAnswerDisk(x: AnyDiskWork, { positive }: AnswerDisk): void {
     $oneOf(
       toSet(
         new List<number>(
-          indices(state.questions).items.filter(i => mayBeNext(state.questions, itemAt(state.questions, i, '93:79'))),
+          indices(state.questions).items.filter(i => mayBeNext(state.questions, itemAt(state.questions, i, '98:79'))),
         ),
       ),
-      '93:15',
+      '98:15',
     ),
   )
-  const one = itemAt(state.questions, state.chosen, '94:15')
+  const one = itemAt(state.questions, state.chosen, '99:15')
   state.questions = x.wrote(
     14,
-    concat(take(state.questions, state.chosen), drop(state.questions, int(state.chosen + 1, '95:60'))),
+    concat(take(state.questions, state.chosen), drop(state.questions, int(state.chosen + 1, '100:60'))),
   )
   state.chosen = x.wrote(15, 0)
   state.isWriting = x.wrote(16, false)
@@ -337,10 +341,11 @@ function onAnswerDisk(x: AnyDiskWork, { positive }: AnswerDisk): void {
 }
 
 function onAnswers(x: AnyDiskWork): void {
-  const { state } = x
+  const { config, self, state } = x
+  if (!x.asked(18, !has(config.hangsAt, self) || latestEpoch(x) === 0)) return x.refuse(18) // the disk hangs
   const all = state.questions
-  state.questions = x.wrote(18, List.of<OpenQuestion>())
-  state.isWriting = x.wrote(19, false)
+  state.questions = x.wrote(19, List.of<OpenQuestion>())
+  state.isWriting = x.wrote(20, false)
   forgetBefore(x, size(state.versions) - 1)
   for (const one of all.items) {
     answer(x, one.question, true)
@@ -349,7 +354,7 @@ function onAnswers(x: AnyDiskWork): void {
 
 function chooseSurvivor(x: AnyDiskWork): void {
   const { state } = x
-  state.survivor = x.wrote(0, $oneOf(toSet(indices(state.versions)), '59:42'))
+  state.survivor = x.wrote(0, $oneOf(toSet(indices(state.versions)), '64:42'))
 }
 
 function write(x: AnyDiskWork, now: DiskContents): void {
@@ -375,7 +380,7 @@ function forgetBefore(x: AnyDiskWork, version: number): void {
   state.questions = x.wrote(
     6,
     new List<OpenQuestion>(
-      state.questions.items.map(one => alter(one, { version: Math.max(0, int(one.version - version, '112:46')) })),
+      state.questions.items.map(one => alter(one, { version: Math.max(0, int(one.version - version, '118:46')) })),
     ),
   )
 }
@@ -394,43 +399,54 @@ function answer(x: AnyDiskWork, question: DiskQuestion, positive: boolean): void
 }
 
 function latestContents({ state }: AnyDiskReading): DiskContents {
-  return itemAt(state.versions, size(state.versions) - 1, '52:39')
+  return itemAt(state.versions, size(state.versions) - 1, '56:39')
+}
+
+function latestEpoch(x: AnyDiskReading): number {
+  const it = latestContents(x).stored
+  if (it !== null) return itemAt(it.current.lineage, 0, '57:71').epoch
+  return 0
 }
 
 /** The epoch of the committed revision that every restart finds. */
 function savedCommitted({ state }: AnyDiskReading): number {
-  const it = itemAt(state.versions, 0, '54:33').commit
+  const it = itemAt(state.versions, 0, '59:33').commit
   if (it !== null) return it.committed.epoch
   return 0
 }
 
 const settings: Settings<AnyDiskConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'hangsAt', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
+  ],
+  defaults: {
+    hangsAt: () => emptySet<NodeId>(),
+  },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 59, column: 30, text: 'survivor := oneOf(indices(versions))', field: 'survivor' },
-  /* 1 */ { kind: 'when', file, line: 73, column: 10, text: 'now != latestContents()', reason: 'nothing has changed' },
-  /* 2 */ { kind: 'assign', file, line: 74, column: 5, text: 'versions := append(if isWriting then take(versions, size(versions) - 1) else versions, now)', field: 'versions' },
-  /* 3 */ { kind: 'assign', file, line: 75, column: 5, text: 'isWriting := true', field: 'isWriting' },
-  /* 4 */ { kind: 'assign', file, line: 84, column: 5, text: 'questions := append(questions, OpenQuestion(question, size(versions) - 1))', field: 'questions' },
-  /* 5 */ { kind: 'assign', file, line: 111, column: 5, text: 'versions := drop(versions, version)', field: 'versions' },
-  /* 6 */ { kind: 'assign', file, line: 112, column: 5, text: 'questions := [one with { version: max(0, one.version - version) } for one in questions]', field: 'questions' },
-  /* 7 */ { kind: 'assign', file, line: 62, column: 5, text: 'survivor := 0', field: 'survivor' },
-  /* 8 */ { kind: 'assign', file, line: 63, column: 5, text: 'versions := [found]', field: 'versions' },
-  /* 9 */ { kind: 'if', file, line: 67, column: 8, text: 'found.names != {}' },
-  /* 10 */ { kind: 'assign', file, line: 70, column: 16, text: 'isWriting := false', field: 'isWriting' },
-  /* 11 */ { kind: 'assign', file, line: 71, column: 18, text: 'isWriting := false', field: 'isWriting' },
-  /* 12 */ { kind: 'when', file, line: 92, column: 10, text: 'questions != []', reason: 'nothing waits for the disk' },
-  /* 13 */ { kind: 'assign', file, line: 93, column: 5, text: 'chosen := oneOf([i for i in indices(questions) where mayBeNext(questions, questions[i])])', field: 'chosen' },
-  /* 14 */ { kind: 'assign', file, line: 95, column: 5, text: 'questions := take(questions, chosen) + drop(questions, chosen + 1)', field: 'questions' },
-  /* 15 */ { kind: 'assign', file, line: 96, column: 5, text: 'chosen := 0', field: 'chosen' },
-  /* 16 */ { kind: 'assign', file, line: 97, column: 5, text: 'isWriting := false', field: 'isWriting' },
-  /* 17 */ { kind: 'if', file, line: 99, column: 8, text: 'positive and not one.question is HasSpace(_)' },
-  /* 18 */ { kind: 'assign', file, line: 104, column: 5, text: 'questions := []', field: 'questions' },
-  /* 19 */ { kind: 'assign', file, line: 105, column: 5, text: 'isWriting := false', field: 'isWriting' },
+  /* 0 */ { kind: 'assign', file, line: 64, column: 30, text: 'survivor := oneOf(indices(versions))', field: 'survivor' },
+  /* 1 */ { kind: 'when', file, line: 78, column: 10, text: 'now != latestContents()', reason: 'nothing has changed' },
+  /* 2 */ { kind: 'assign', file, line: 79, column: 5, text: 'versions := append(if isWriting then take(versions, size(versions) - 1) else versions, now)', field: 'versions' },
+  /* 3 */ { kind: 'assign', file, line: 80, column: 5, text: 'isWriting := true', field: 'isWriting' },
+  /* 4 */ { kind: 'assign', file, line: 89, column: 5, text: 'questions := append(questions, OpenQuestion(question, size(versions) - 1))', field: 'questions' },
+  /* 5 */ { kind: 'assign', file, line: 117, column: 5, text: 'versions := drop(versions, version)', field: 'versions' },
+  /* 6 */ { kind: 'assign', file, line: 118, column: 5, text: 'questions := [one with { version: max(0, one.version - version) } for one in questions]', field: 'questions' },
+  /* 7 */ { kind: 'assign', file, line: 67, column: 5, text: 'survivor := 0', field: 'survivor' },
+  /* 8 */ { kind: 'assign', file, line: 68, column: 5, text: 'versions := [found]', field: 'versions' },
+  /* 9 */ { kind: 'if', file, line: 72, column: 8, text: 'found.names != {}' },
+  /* 10 */ { kind: 'assign', file, line: 75, column: 16, text: 'isWriting := false', field: 'isWriting' },
+  /* 11 */ { kind: 'assign', file, line: 76, column: 18, text: 'isWriting := false', field: 'isWriting' },
+  /* 12 */ { kind: 'when', file, line: 97, column: 10, text: 'questions != []', reason: 'nothing waits for the disk' },
+  /* 13 */ { kind: 'assign', file, line: 98, column: 5, text: 'chosen := oneOf([i for i in indices(questions) where mayBeNext(questions, questions[i])])', field: 'chosen' },
+  /* 14 */ { kind: 'assign', file, line: 100, column: 5, text: 'questions := take(questions, chosen) + drop(questions, chosen + 1)', field: 'questions' },
+  /* 15 */ { kind: 'assign', file, line: 101, column: 5, text: 'chosen := 0', field: 'chosen' },
+  /* 16 */ { kind: 'assign', file, line: 102, column: 5, text: 'isWriting := false', field: 'isWriting' },
+  /* 17 */ { kind: 'if', file, line: 104, column: 8, text: 'positive and not one.question is HasSpace(_)' },
+  /* 18 */ { kind: 'when', file, line: 108, column: 10, text: 'self not in config.hangsAt or latestEpoch() == 0', reason: 'the disk hangs' },
+  /* 19 */ { kind: 'assign', file, line: 110, column: 5, text: 'questions := []', field: 'questions' },
+  /* 20 */ { kind: 'assign', file, line: 111, column: 5, text: 'isWriting := false', field: 'isWriting' },
 ]
 
 const rules: Rules<AnyDiskConfig, AnyDiskState> = {
@@ -497,7 +513,7 @@ export const AnyDisk: Machine<AnyDiskConfig, AnyDiskState, {
     KeptNamesLoadedShape,
   ],
   sites,
-  choosesAt: 'spec/cluster/models/contracts/disk.mu:93',
+  choosesAt: 'spec/cluster/models/contracts/disk.mu:98',
   rules,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

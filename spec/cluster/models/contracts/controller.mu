@@ -17,7 +17,7 @@ use cluster/models/cibs: bare, monitored, promotable, sized, frozen
 use cluster/models/commits: NoRevival
 use cluster/models/contracts/agents: EndCall, TakeEffect, endings
 use cluster/models/contracts/disk: AnswerDisk, AnyDisk
-use cluster/messages: Announced, ControllerMessage, RunAgent
+use cluster/messages: reportIn, Announced, ControllerMessage, RunAgent
 use policy/ocf: taskStart
 use votequorum/messages: QuorumChanged
 use cluster/models/world: OperationsOverlap, Command, Console, ExecutorRules, Fail, OperatorRequest, Trials, web
@@ -45,7 +45,7 @@ monitor AgentRules {
 }
 
 fn reportsNoQuorum(msg: ControllerMessage): bool =
-  if msg is StateReport(_, report) then not report.quorate else msg is HasQuorum(false)
+  if reportIn(msg) is Some(it) then not it.report.quorate else msg is HasQuorum(false)
 
 model DeployedRules {
   nodes members: 2 of Deployed {

@@ -34,6 +34,10 @@ fn mayBeNext(open: list<OpenQuestion>, one: OpenQuestion): bool =
 
 /// Replaces `CibStore` and the runtime's saves.
 machine AnyDisk {
+  config {
+    /// These disks give no answer of their own once they have been given a change.
+    hangsAt: set<Node> = {}
+  }
   durable {
     /// What a restart may find, oldest first.
     versions: list<DiskContents> = [DiskContents(stored: None)]
@@ -50,6 +54,7 @@ machine AnyDisk {
   timer answers = 1s
 
   fn latestContents(): DiskContents = versions[size(versions) - 1]
+  fn latestEpoch(): int = if latestContents().stored is Some(it) then it.current.lineage[0].epoch else 0
   /// The epoch of the committed revision that every restart finds.
   fn savedCommitted(): int = if versions[0].commit is Some(it) then it.committed.epoch else 0
 
@@ -100,6 +105,7 @@ machine AnyDisk {
     answer(one.question, positive)
   }
   on answers {
+    when self not in config.hangsAt or latestEpoch() == 0 else "the disk hangs"
     let all = questions
     questions := []
     isWriting := false

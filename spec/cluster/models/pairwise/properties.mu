@@ -7,7 +7,7 @@ use policy/state: promoted
 use cluster/controller: Controller
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/fence-levels: Topology
-use cluster/messages: Announce
+use cluster/messages: reportIn, Announce
 use cluster/outcomes: isProbe, mayRun
 use cluster/planner: planTransition
 use cluster/properties: ChangesKept, FencedIsOff, SoundPlans
@@ -32,7 +32,7 @@ monitor Restraint {
     attempts := {}
   }
   on Announce(msg) at node {
-    when msg == PauseOver or msg is ClockTick(_) or msg is StateReport(_, _) else "the message is no event"
+    when msg == PauseOver or msg is ClockTick(_) or reportIn(msg) != None else "the message is no event"
     noteEvent()
     attempts := {}
   }

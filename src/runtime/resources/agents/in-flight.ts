@@ -1,21 +1,26 @@
-import { constants, existsSync, readdirSync, rmSync } from 'node:fs'
-import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { uptime } from 'node:os'
-import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type OrphanTreatment, orphanTreatment } from '../../../../gen/cluster/agent-order.ts'
-import { checkTrusted, readTrustedFile } from '../../../os/trust.ts'
-import { type ProcessState, processState } from './process-identity.ts'
+import { mayBeInFlight, needsRecord } from '../../../../gen/cluster/inheritance.ts'
+import { type RecordFolder, recordFolder } from '../../host/memory-folder.ts'
+import { hasLeaderSince, type ProcessState, processState } from './process-identity.ts'
 
 /**
  * Agents outlive a node that is killed. If its next incarnation probed during a start, it would find the resource stopped, and the
- * cluster would start it elsewhere as well. So each running action has a file, named after its process.
+ * cluster would start it elsewhere as well. So each action is recorded before its agent starts, and its process as soon as that is known.
  */
 export interface InFlight {
   /** The actions that an earlier incarnation has left running. */
   readonly orphans: readonly Orphan[]
-  /** Records a running action, and returns a function that deletes the record. `timeout` is in milliseconds. */
-  readonly record: (pid: number, resource: string, task: string, timeout: number) => () => void
+  /** Throws if the action needs a record, and that cannot be written. `timeout` is in milliseconds. */
+  readonly record: (program: string, resource: string, task: string, timeout: number) => ActionRecord
+}
+
+export interface ActionRecord {
+  /** Returns a function that deletes the record. */
+  readonly spawned: (pid: number) => () => void
+  /** Deletes the record if no process was started. */
+  readonly abandon: () => void
 }
 
 interface Orphan {
@@ -27,98 +32,107 @@ interface Orphan {
   readonly gone: Promise<void>
 }
 
+/** Its times are milliseconds since the machine booted. */
 interface Entry {
   readonly resource: string
   readonly task: string
-  /** The start time, which distinguishes the process from a later one with the same pid. */
-  readonly since: string
-  /** The deadline, in milliseconds since the machine booted. */
   readonly until: number
+  readonly program?: string
+  readonly began?: number
+  /** Release 0.6.0 and earlier ones have the pid as the name of the file. */
+  readonly pid?: number
+  /** The start time, which distinguishes the process from a later one with the same pid. */
+  readonly since?: string
 }
 
-/** The files and processes that the records need. The cluster simulation replaces them. */
+/** The processes that the records need. The cluster simulation replaces them. */
 export interface InFlightSystem {
-  readonly names: (folder: string) => readonly string[]
-  readonly read: (file: string) => string
-  readonly removeNow: (file: string) => void
-  /** This and `remove` run in the thread pool. */
-  readonly write: (file: string, text: string) => Promise<void>
-  readonly remove: (file: string) => Promise<void>
   readonly processState: (pid: number) => ProcessState
+  /** Whether a process that has started since then leads a session, and runs this program. */
+  readonly hasLeaderSince: (began: number, program: string) => boolean
   readonly killGroup: (pid: number) => void
   /** Milliseconds since the machine booted. */
   readonly sinceBoot: () => number
   readonly sleep: (ms: number) => Promise<void>
 }
 
-const { O_WRONLY, O_CREAT, O_TRUNC, O_NOFOLLOW } = constants
+const prefix = 'action-'
 const pollMs = 50
+let count = 0
 
 const realSystem: InFlightSystem = {
-  names: folder => {
-    checkTrusted(folder)
-    return readdirSync(folder)
-  },
-  read: readTrustedFile,
-  removeNow: file => rmSync(file),
-  write: async (file, text) => {
-    const folder = path.dirname(file)
-    if (!existsSync(folder)) await mkdir(folder, { recursive: true, mode: 0o700 })
-    checkTrusted(file)
-    await writeFile(file, text, { mode: 0o600, flag: O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW })
-  },
-  remove: file => rm(file),
   processState,
+  hasLeaderSince,
   killGroup: pid => void process.kill(-pid, 'SIGKILL'),
   sinceBoot: () => uptime() * 1000,
   sleep: ms => sleep(ms, undefined, { ref: false }),
 }
 
-/** Records are not fsynced, since no agent survives a reboot. An action still runs if its record cannot be written. */
-export function openInFlight(folder: string, log: (text: string) => void, system = realSystem): InFlight {
-  // One at a time, so that a hung disk takes only one thread of the pool.
-  let writes: Promise<unknown> = Promise.resolve()
-  const names = attempt(() => system.names(folder)) ?? []
-  return {
-    orphans: names.flatMap(name => orphanOf(path.join(folder, name), system) ?? []),
-    record: (pid, resource, task, timeout) => {
-      const file = path.join(folder, String(pid))
-      const state = system.processState(pid)
-      if (state.kind !== 'running') return () => undefined
-      const entry: Entry = { resource, task, since: state.since, until: system.sinceBoot() + timeout }
-      let isOver = false
-      writes = writes
-        .then(() => (isOver ? undefined : system.write(file, JSON.stringify(entry))))
-        .catch(error => isOver || log(`cannot record that ${task} of ${resource} is running: ${error.message}`))
-      return () => {
-        isOver = true
-        writes = writes.then(() => system.remove(file)).catch(() => undefined)
-      }
-    },
+/** Records are written to `memory`, or else to `folder`, in which earlier releases have theirs. */
+export function openInFlight(folder: string, log: (text: string) => void, memory?: RecordFolder): InFlight {
+  const onDisk = recordFolder(folder)
+  const earlier = onDisk.names().flatMap(name => orphanOf(onDisk, name, realSystem) ?? [])
+  if (!memory) return { orphans: earlier, record: recorder(onDisk, log, realSystem) }
+  const { orphans, record } = inFlightIn(memory, log, realSystem)
+  return { orphans: [...earlier, ...orphans], record }
+}
+
+export function inFlightIn(memory: RecordFolder, log: (text: string) => void, system: InFlightSystem): InFlight {
+  const names = memory.names().filter(name => name.startsWith(prefix))
+  return { orphans: names.flatMap(name => orphanOf(memory, name, system) ?? []), record: recorder(memory, log, system) }
+}
+
+function recorder(records: RecordFolder, log: (text: string) => void, system: InFlightSystem): InFlight['record'] {
+  return (program, resource, task, timeout) => {
+    const began = system.sinceBoot()
+    const name = `${prefix}${Math.round(began)}-${++count}`
+    const entry: Entry = { resource, task, until: began + timeout, program, began }
+    let hasProcess = false
+    try {
+      records.write(name, JSON.stringify(entry))
+    } catch (error) {
+      const text = `cannot record that ${task} of ${resource} is running: ${(error as Error).message}`
+      log(text)
+      if (needsRecord(task)) throw new Error(text, { cause: error })
+    }
+    return {
+      spawned: pid => {
+        hasProcess = true
+        const state = system.processState(pid)
+        if (state.kind === 'running')
+          attempt(() => records.write(name, JSON.stringify({ ...entry, pid, since: state.since })))
+        return () => records.remove(name)
+      },
+      abandon: () => void (hasProcess || records.remove(name)),
+    }
   }
 }
 
-function orphanOf(file: string, system: InFlightSystem): Orphan | undefined {
-  const pid = Number(path.basename(file))
-  const entry = attempt((): Entry | null => JSON.parse(system.read(file)))
-  const isRunning = (): boolean => {
-    const state = system.processState(pid)
-    return state.kind === 'running' && state.since === entry?.since
+function orphanOf(records: RecordFolder, name: string, system: InFlightSystem): Orphan | undefined {
+  const entry = attempt((): Entry | null => JSON.parse(records.read(name) ?? ''))
+  const pid = entry?.pid ?? Number(name)
+  const timeLeft = (): number => Math.ceil((entry?.until ?? 0) - system.sinceBoot())
+
+  function treatment(): OrphanTreatment {
+    if (!entry || !Number.isSafeInteger(timeLeft())) return 'Ended'
+    if (Number.isSafeInteger(pid)) {
+      const state = pid > 1 ? system.processState(pid) : undefined
+      return orphanTreatment(state?.kind === 'running' && state.since === entry.since, timeLeft())
+    }
+    const hasCandidate = timeLeft() <= 0 && system.hasLeaderSince(entry.began ?? 0, entry.program ?? '')
+    return mayBeInFlight(timeLeft(), hasCandidate) ? 'Await' : 'Ended'
   }
-  if (!entry || !Number.isSafeInteger(pid) || pid <= 1 || !isRunning()) {
-    attempt(() => system.removeNow(file))
-    return undefined
-  }
-  const { resource, task, until } = entry
-  const treatment = (): OrphanTreatment => orphanTreatment(isRunning(), Math.ceil(until - system.sinceBoot()))
+
   async function watch(): Promise<void> {
     for (let now = treatment(); now !== 'Ended'; now = treatment()) {
       if (now === 'Kill') attempt(() => system.killGroup(pid))
       await system.sleep(pollMs)
     }
-    attempt(() => system.removeNow(file))
+    records.remove(name)
   }
-  return { resource, task, left: Math.max(0, until - system.sinceBoot()), gone: watch() }
+
+  if (!entry || treatment() === 'Ended') return void records.remove(name)
+  return { resource: entry.resource, task: entry.task, left: Math.max(0, timeLeft()), gone: watch() }
 }
 
 function attempt<T>(work: () => T): T | undefined {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, readlinkSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { hostname } from 'node:os'
 
 /**
@@ -25,13 +25,28 @@ function exists(pid: number): boolean {
 
 /** See proc(5), "/proc/pid/stat". A zombie without remaining threads holds no resources, so it counts as gone. */
 function fromProc(pid: number): ProcessState {
-  const stat = readOptional(`/proc/${pid}/stat`)
-  // The name of the program is in parentheses, and may have some itself.
-  const fields = stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? []
+  const fields = statFields(pid)
   const [state, threads, since] = [fields[0], fields[17], fields[19]]
   if (since === undefined) return { kind: 'hidden' }
   if (state === 'X' || (state === 'Z' && Number(threads) <= 1)) return { kind: 'gone' }
   return { kind: 'running', since: `${readOptional('/proc/sys/kernel/random/boot_id')?.trim() ?? ''} ${since}` }
+}
+
+/** The fields after the name of the program, which is in parentheses, and may have some itself. */
+function statFields(pid: number | string): readonly string[] {
+  const stat = readOptional(`/proc/${pid}/stat`)
+  return stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? []
+}
+
+const tickMs = 10
+
+/** Whether the leader of a session has this program in its arguments, and has started at `began` milliseconds after the boot or later. */
+export function hasLeaderSince(began: number, program: string): boolean {
+  return (existsSync('/proc/self/stat') ? readdirSync('/proc') : []).some(pid => {
+    const fields = /^\d+$/.test(pid) ? statFields(pid) : []
+    const isCandidate = fields[3] === pid && (Number(fields[19]) + 1) * tickMs >= began
+    return isCandidate && readOptional(`/proc/${pid}/cmdline`)?.split('\0').includes(program) === true
+  })
 }
 
 function fromPs(pid: number): ProcessState {

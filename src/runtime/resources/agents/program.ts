@@ -4,8 +4,9 @@ import type { Account } from '../../../os/accounts.ts'
 import { execErrorOf, spawnOrdinary } from '../../../os/priority.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
+import type { RecordFolder } from '../../host/memory-folder.ts'
 import type { ProcessWitness } from '../../host/witness.ts'
-import type { InFlight } from './in-flight.ts'
+import type { ActionRecord, InFlight } from './in-flight.ts'
 import { applyAgentLimit } from './open-files.ts'
 import { captureOutput } from './output-capture.ts'
 import type { Found } from './paths.ts'
@@ -38,7 +39,7 @@ export interface AgentSystem {
   /** An executable under the first of the roots that has it. */
   readonly find: (roots: readonly string[], ...names: readonly string[]) => Found
   readonly spawn: (program: Program, control: RunControl) => Promise<Outcome>
-  readonly openInFlight: (folder: string, log: (text: string) => void) => InFlight
+  readonly openInFlight: (folder: string, log: (text: string) => void, memory?: RecordFolder) => InFlight
   /** This and the following are absent in a simulation, which must not touch the real machine. */
   readonly installedTools?: () => ToolsOf
   readonly writeTools?: (folder: string, socket: string) => void
@@ -61,6 +62,8 @@ export interface RunControl {
   /** Receives the program's standard error, whatever the outcome. */
   readonly onStderr?: (errors: string) => void
   readonly onStdout?: (output: string) => void
+  /** Called before each program starts. If it throws, the program does not start. */
+  readonly record?: (program: string) => ActionRecord
   /** Called with the pid of each process. The returned function is called when the process has exited. */
   readonly spawned?: (pid: number) => () => void
   /** Notes a process in the node's traces, with the milliseconds until its deadline. */
@@ -85,7 +88,13 @@ const stuckAfterMs = 5_000
 const drainMs = 50
 
 export function runProgram(program: Program, control: RunControl): Promise<Outcome> {
-  return control.system.spawn(program, control)
+  if (!control.record) return control.system.spawn(program, control)
+  try {
+    const { spawned, abandon } = control.record(program.file)
+    return control.system.spawn(program, { ...control, spawned }).finally(abandon)
+  } catch (error) {
+    return Promise.resolve({ kind: 'not started', code: '', why: (error as Error).message })
+  }
 }
 
 /**

@@ -1,4 +1,5 @@
 import { concealing } from '../../../formats/cib/secrets.ts'
+import type { RecordFolder } from '../../host/memory-folder.ts'
 import type { Witness } from '../../host/witness.ts'
 import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
 import { agentLog } from './agent-log.ts'
@@ -27,8 +28,9 @@ export interface ExecutorOptions {
   readonly initFolder?: string
   /** The folder with the state folders of trial nodes, for `fence_muster`. */
   readonly nodes?: string
-  /** A folder that records the running actions, for the next incarnation of the node. */
+  /** A folder that records the running actions, for the next incarnation of the node. With `memory`, it is only read. */
   readonly inFlight?: string
+  readonly memory?: RecordFolder
   /** The state folder of this node. */
   readonly state?: string | undefined
   /** The folder with Pacemaker's tools for OCF agents. */
@@ -79,7 +81,8 @@ export function createExecutor(options: ExecutorOptions): Executor {
   const actions = createActionQueue(system)
   const logOutput = agentLog(options.log, system.clock)
   const devices = fenceDevices(paths)
-  const inFlight = options.inFlight === undefined ? undefined : system.openInFlight(options.inFlight, options.log)
+  const inFlight =
+    options.inFlight === undefined ? undefined : system.openInFlight(options.inFlight, options.log, options.memory)
   for (const { resource, task, left, gone } of inFlight?.orphans ?? []) {
     options.log(`${task} of ${resource} is still running from before the restart: its next action waits for it`)
     void actions.enqueue({ resource, task, interval: 0, timeout: left }, async ({ holds, signal }) => {
@@ -120,7 +123,8 @@ export function createExecutor(options: ExecutorOptions): Executor {
       stderr = errors
     }
     const changes = !['monitor', 'meta-data'].includes(task)
-    const recorded = inFlight && changes && { spawned: (pid: number) => inFlight.record(pid, resource, task, timeout) }
+    const recorded = inFlight &&
+      changes && { record: (program: string) => inFlight.record(program, resource, task, timeout) }
     const conceal = concealing(parameters)
     const witness: RunControl['witness'] =
       observer &&

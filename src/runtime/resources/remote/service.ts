@@ -16,6 +16,7 @@ import { agentCalls } from '../calls.ts'
 import { inheritanceOf } from '../inherited.ts'
 import { jobRunner } from '../jobs.ts'
 import { instanceOf } from '../operations.ts'
+import { openRecords } from '../records.ts'
 import { refused } from '../unsupported.ts'
 import { readSupply } from './supply.ts'
 
@@ -30,7 +31,7 @@ const nothing = { ofResource: new Map<string, string>(), attributes: { parameter
 /** Runs the agents of a satellite, for the machines `RemoteExecutor` and `Executor`. */
 export function remoteService(
   daemon: Assembly,
-  { sendSignal, witness }: ServedHost,
+  { sendSignal, witness, incarnation }: ServedHost,
   options: RemoteServiceOptions,
 ): Service {
   const { folder, agents = realAgents } = options
@@ -46,6 +47,7 @@ export function remoteService(
     witness,
     state: path.resolve(folder),
     inFlight: path.join(folder, 'in-flight'),
+    memory: system.memoryOf(folder),
     log: text => log('agent', text, severityOfAgentLine(text)),
   })
   /** By instance: the reason why it must not start, and the instances whose parameters could not be read. */
@@ -64,7 +66,7 @@ export function remoteService(
     refreshed: call => call,
   })
   // The machine tracks parameter changes itself, so no text to compare is needed.
-  const inherited = inheritanceOf(folder, context, () => '')
+  const inherited = inheritanceOf(openRecords(folder, context), incarnation, context, () => '')
   // Only the parent can detect that a planned start was abandoned, and one of an earlier release does not.
   let parentSettles = false
   const running = jobRunner(context, calls, inherited, () => parentSettles)
@@ -104,8 +106,7 @@ export function remoteService(
     close: async () => {
       running.close()
       await inner.close()
-      inherited.close()
-      await context.writer.idle()
+      await inherited.close(false)
     },
   }
 }

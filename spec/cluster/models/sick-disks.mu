@@ -1,0 +1,97 @@
+/// A quorum of disks acknowledges a change (see `cluster/replication/storage`). The members' messages are ordered one by one, so that a
+/// member which says nothing holds up no round.
+
+use cluster/properties: ChangesKept
+use cluster/replication: Replicator
+use cluster/replication/storage: DiskChanged
+use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Part, RoomPort, Rooms
+use cluster/models/contracts/disk: AnswerDisk, AnyDisk
+use cluster/models/edits: Write, Writer
+
+stack AnyDiskWriters = RoomPort, AnyDisk, Replicator, Writer
+
+model SickDiskRules {
+  nodes members: 3 of AnyDiskWriters {
+    RoomPort { room: 4, quorum: 2 },
+    AnyDisk { hangsAt: { 3 } },
+    Writer { count: 3 }
+  }
+  nodes room: 1 of Rooms { splitsRounds: true }
+  deployed settings
+  world {
+    links stream, notice Gone, one order
+    timers early <= 0
+  }
+  monitors ChangesKept
+  fair weak deliver, timers
+  begins settled:
+    forall n in members:
+      n.writable and size(n.replicas) == size(members) and size(n.versions) == 1 and not n.awaitsCommit
+}
+
+/// The disk of node 3 hangs with the first edit, and nobody has noticed that yet.
+model OneDiskHangs of SickDiskRules {
+  world {
+    links stream, notice Gone
+    operator Write at { 1, 3 } <= 1
+  }
+  always storedByQuorum:
+    (exists n in members: n.verdict == Written) implies size([n for n in members where n.savedCommitted > 0]) >= 2
+  always eventually acknowledged: forall n in members: n.baseEpoch == None or n.verdict == Written
+  expect holds
+}
+
+/// At any moment the writer is cut off, and a daemon restarts with whatever its disk has.
+model QuorumOfDisks of SickDiskRules {
+  world {
+    gone after DaemonExited
+    restarts
+    operator Write at { 1 } <= 1
+    operator Part(alone in { 1 }) at room <= 1
+    operator Kill at { 2, 3 } <= 1
+  }
+  sometimes withoutWriter: 1.verdict == Written and 2.up and 2.writable and 2.replicas == { 2, 3 }
+  expect holds
+}
+
+/// The second disk of a pair hangs, and its node reports that at any time.
+model PairWithSickDisk of SickDiskRules {
+  nodes members: 2 { RoomPort { room: 3, quorum: 1, all: 2 }, AnyDisk { hangsAt: { 2 } }, Writer { count: 2 } }
+  world {
+    links stream, notice Gone
+    operator Write at members <= 1
+    operator DiskChanged(full in { false }, slow in { true }) at { 2 } <= 1
+  }
+  always oneCopy: (exists n in members: n.verdict == Written) implies 1.savedCommitted > 0
+  always twoCopies: (exists n in members: n.verdict == Written) implies 2.diskCondition != Healthy
+  always eventually acknowledged:
+    2.diskCondition == Healthy or forall n in members: n.baseEpoch == None or n.verdict == Written
+  expect holds
+}
+
+/// The disks of two nodes in three fail at any time.
+model TwoDisksFail of SickDiskRules {
+  nodes members { AnyDisk { hangsAt: { 2, 3 } } }
+  world {
+    operator Write at { 1 } <= 1
+    operator DiskChanged(full in { true }, failing in { true }) at { 2, 3 } <= 2
+    operator AnswerDisk(positive in { false }) at { 2, 3 } <= 2
+  }
+  always notAcknowledged: 1.verdict != Written
+  always refusedHadNoEffect: 1.verdict == Refused implies forall n in members: n.authors == []
+  sometimes refused: 1.verdict == Refused
+  sometimes unconfirmed: 1.verdict == Unconfirmed
+  expect holds
+}
+
+/// A node is cut off with a change that only its disk has, and that disk is then full for a moment.
+model LoneNodeSaves of SickDiskRules {
+  nodes members { AnyDisk { hangsAt: { 2, 3 } } }
+  world {
+    operator Write at { 1 } <= 1
+    operator Part(alone in { 1 }) at room <= 1
+    operator DiskChanged(full in { true, false }) at { 1 } <= 2
+  }
+  always committedWithQuorum: 1.ownCommitState.committed.epoch == 0
+  expect holds
+}

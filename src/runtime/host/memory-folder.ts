@@ -1,0 +1,75 @@
+/* A folder for the records that have to outlast a daemon whatever the state of its disk, but not a reset of the machine. */
+import { closeSync, readdirSync, realpathSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { checkTrusted, createFile, makeTrustedFolder, readTrustedFile } from '../../os/trust.ts'
+import { sha256 } from './checksum.ts'
+
+/** Small files that are written at once, and never synced. */
+export interface RecordFolder {
+  readonly names: () => readonly string[]
+  /** It is `undefined` if the record is missing or unreadable. */
+  readonly read: (name: string) => string | undefined
+  /** Replaces a record atomically, or throws. */
+  readonly write: (name: string, text: string) => void
+  readonly remove: (name: string) => void
+  /** Removes the folder if it is empty. The next write makes it again. */
+  readonly tidy: () => void
+}
+
+export function recordFolder(folder: string): RecordFolder {
+  const unfinished = path.join(folder, '.new')
+
+  function write(name: string, text: string): void {
+    makeTrustedFolder(folder, 0o700)
+    const handle = createFile(unfinished, 0o600)
+    try {
+      writeFileSync(handle, text)
+      renameSync(unfinished, path.join(folder, name))
+    } finally {
+      closeSync(handle)
+    }
+  }
+
+  function names(): readonly string[] {
+    checkTrusted(folder)
+    return readdirSync(folder).filter(name => !name.startsWith('.'))
+  }
+
+  return {
+    names: () => attempt(names) ?? [],
+    read: name => attempt(() => readTrustedFile(path.join(folder, name))),
+    write,
+    remove: name => attempt(() => rmSync(path.join(folder, name), { force: true })),
+    tidy: () => attempt(() => rmdirSync(folder)),
+  }
+}
+
+/**
+ * Where the daemon of this state folder keeps them. The choice must not change between two daemons, so it does not depend on the
+ * environment or on free space. Only root may write to /run, and systems other than Linux have no /dev/shm.
+ */
+export function memoryPathOf(stateFolder: string): string {
+  const user = process.geteuid?.() ?? 0
+  const roots = [...(user === 0 ? ['/run/muster-records'] : []), `/dev/shm/muster-records-${user}`]
+  const last = path.join(process.platform === 'linux' ? '/tmp' : tmpdir(), `muster-records-${user}`)
+  const real = attempt(() => realpathSync(stateFolder)) ?? path.resolve(stateFolder)
+  return path.join(roots.find(canUse) ?? last, sha256(real).slice(0, 24))
+}
+
+function canUse(root: string): boolean {
+  try {
+    makeTrustedFolder(root, 0o700)
+    return true
+  } catch {
+    return false
+  }
+}
+
+function attempt<T>(work: () => T): T | undefined {
+  try {
+    return work()
+  } catch {
+    return undefined
+  }
+}
