@@ -129,6 +129,8 @@ const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const Instance$ = maker<Instance>('name', 'number')
 const ActiveSinceBoot$ = maker<ActiveSinceBoot>('kind', 'instances')
 
+export const switchOn: string = 'on'
+
 /** It allows for a new ring and the start of a fencing, and is less than the 90 s for which systemd waits. */
 export const absenceAfterHalt: number = 60000
 
@@ -140,7 +142,7 @@ export function mayBeThisBoot(boot: RecordedBoot): boolean {
  * Whether an agent must not start if its record cannot be written. A successor that missed it could allow a second instance.
  */
 export function needsRecord(task: string): boolean {
-  return among<string>(task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom, 'on')
+  return among<string>(task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom, switchOn)
 }
 
 /**
@@ -170,7 +172,7 @@ export function verdictOnFolder(
  * fenced it, and hold up their transitions again and again.
  */
 export function absenceLeft(since: number, nodes: number): number {
-  return nodes > 1 ? Math.max(0, int(absenceAfterHalt - since, '87:83')) : 0
+  return nodes > 1 ? Math.max(0, int(absenceAfterHalt - since, '89:83')) : 0
 }
 
 export interface InheritanceConfig {}

@@ -341,6 +341,7 @@ export type ControllerMessage =
   }
   | Rec & { readonly kind: 'RequestStored'; readonly ring: Ring; readonly asker: NodeId; readonly id: number }
   | Rec & { readonly kind: 'DiskState'; readonly ring: Ring; readonly condition: DiskCondition }
+  | Rec & { readonly kind: 'UncommittedInUse'; readonly ring: Ring }
   | Rec & {
     readonly kind: 'StatusReport'
     readonly ring: Ring
@@ -1065,6 +1066,7 @@ export const ControllerMessageShape: EnumShape = {
       name: 'DiskState',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'condition', shape: DiskConditionShape }],
     },
+    { name: 'UncommittedInUse', fields: [{ name: 'ring', shape: RingShape }] },
     {
       name: 'StatusReport',
       fields: [
@@ -1515,7 +1517,7 @@ export function reportIn(msg: ControllerMessage): RingReport | null {
 
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '436:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '438:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1555,8 +1557,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '456:44'), valueAt(written, n, '456:64')),
-          '456:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '458:44'), valueAt(written, n, '458:64')),
+          '458:5',
         ),
       }),
     })

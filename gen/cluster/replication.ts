@@ -140,7 +140,6 @@ import {
   SaveCommitStateShape,
   type Uncommitted,
   UncommittedShape,
-  mayHaveReplaced,
   presumedCommitted,
   upToDate,
 } from '../cluster/replication/commits.ts'
@@ -425,6 +424,7 @@ const StateSetAside$ = maker<StateSetAside>('kind', 'revision', 'established')
 const NodesCorrected$ = maker<NodesCorrected>('kind', 'before', 'after', 'dropped')
 const Revised$ = maker<Revised>('kind', 'revision', 'parent')
 const SaveCommitState$ = maker<SaveCommitState>('kind', 'commit')
+const UncommittedInUse$ = maker<ControllerMessage>('kind', 'ring')
 const CommitOffer$ = maker<ControllerMessage>('kind', 'ring', 'commit')
 const RevisionStored$ = maker<ControllerMessage>('kind', 'ring', 'revision')
 const Uncommitted$ = maker<Uncommitted>('request', 'revision')
@@ -731,6 +731,8 @@ export interface ReplicatorState {
   readonly commitState: CommitState | null
   /** The members' states when this ring formed. */
   readonly commitOffers: SortedMap<NodeId, CommitState>
+  /** The members that have sent `UncommittedInUse`. */
+  readonly inUse: SortedSet<NodeId>
   /** This ring has chosen its configuration, and all its members track commits. */
   readonly committing: boolean
   /** The revision that this node has last multicast on this ring, and those that have been delivered. */
@@ -785,6 +787,7 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     hasQuorum: false,
     commitState: null,
     commitOffers: emptyMap<NodeId, CommitState>(),
+    inUse: emptySet<NodeId>(),
     committing: false,
     reportedRevision: null,
     storedRevisions: emptyMap<NodeId, Revision>(),
@@ -831,6 +834,7 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     hasQuorum: state.hasQuorum,
     commitState: state.commitState,
     commitOffers: state.commitOffers,
+    inUse: state.inUse,
     committing: state.committing,
     reportedRevision: state.reportedRevision,
     storedRevisions: state.storedRevisions,
@@ -887,8 +891,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
   const { config, state } = x
   // no request depends on it
-  if (!x.asked(128, config.tracksCommits && !same(tally, state.ringVotes))) return x.refuse(128)
-  state.ringVotes = x.wrote(129, tally)
+  if (!x.asked(130, config.tracksCommits && !same(tally, state.ringVotes))) return x.refuse(130)
+  state.ringVotes = x.wrote(131, tally)
   recountDisks(x)
 }
 
@@ -896,12 +900,12 @@ function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
 function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
   const { config, state } = x
   const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
-  if (!x.asked(130, now !== state.diskCondition)) return x.refuse(130) // the value is unchanged
-  state.diskCondition = x.wrote(131, now)
-  if (x.asked(132, size(state.replicas) !== 0)) {
+  if (!x.asked(132, now !== state.diskCondition)) return x.refuse(132) // the value is unchanged
+  state.diskCondition = x.wrote(133, now)
+  if (x.asked(134, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(133, config.awaitsSaves && !full && state.phase === 'Accepting')) {
+  if (x.asked(135, config.awaitsSaves && !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -909,27 +913,27 @@ function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged):
 /** spec/cluster/replication/storage.mu */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(134, same(request.ring, state.synced))) return x.refuse(134) // the input is from an earlier ring
+  if (!x.asked(136, same(request.ring, state.synced))) return x.refuse(136) // the input is from an earlier ring
   reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(135, stored)
+  state.home = x.wrote(137, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(136, kept)
+  state.keptNames = x.wrote(138, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
-  if (x.asked(137, state.description !== null || config.tracksCommits)) {
-    state.hasQuorum = x.wrote(138, quorate)
+  if (x.asked(139, state.description !== null || config.tracksCommits)) {
+    state.hasQuorum = x.wrote(140, quorate)
   }
   recordUse(x)
 }
@@ -938,7 +942,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    139,
+    141,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -947,7 +951,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(140, now)
+  state.description = x.wrote(142, now)
   keepNames(
     x,
     keepPairs(
@@ -955,11 +959,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
       (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:79:79').name === name2,
     ),
   )
-  if (x.asked(141, state.established)) {
+  if (x.asked(143, state.established)) {
     recordHome(x)
   }
   if (x.asked(
-    142,
+    144,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:81:28').file, ownFile(x, now)),
   )) {
@@ -970,11 +974,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (!x.asked(143, state.description !== null)) return x.refuse(143) // names are taken as given
-  state.witnessed = x.wrote(144, keepKeys(state.witnessed, roster.active))
+  if (!x.asked(145, state.description !== null)) return x.refuse(145) // names are taken as given
+  state.witnessed = x.wrote(146, keepKeys(state.witnessed, roster.active))
   // the cluster is starting, or its home is recorded
-  if (!x.asked(145, roster.quorate && roster.started && !state.established)) return x.refuse(145)
-  state.established = x.wrote(146, true)
+  if (!x.asked(147, roster.quorate && roster.started && !state.established)) return x.refuse(147)
+  state.established = x.wrote(148, true)
   recordHome(x)
 }
 
@@ -982,7 +986,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(147, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(147)
+  if (!x.asked(149, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(149)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -1003,8 +1007,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { config, state } = x
-  if (x.asked(148, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(149, alter(commit, { restored: config.awaitsSaves }))
+  if (x.asked(150, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(151, alter(commit, { restored: config.awaitsSaves }))
   }
 }
 
@@ -1012,12 +1016,12 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(150, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(150)
+  if (!x.asked(152, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(152)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(151, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(152, drop(state.unsavedRevocations, 1))
+      if (x.asked(153, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(154, drop(state.unsavedRevocations, 1))
         reportStored(x, request, stored)
         break matched
       }
@@ -1029,9 +1033,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(153, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(154, drop(state.unsavedRevisions, 1))
-        if (x.asked(155, stored)) {
+      if (x.asked(155, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(156, drop(state.unsavedRevisions, 1))
+        if (x.asked(157, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1055,19 +1059,19 @@ function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): v
 
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(156, stored !== null)) return x.refuse(156) // no CIB is stored, so the initial one applies
+  if (!x.asked(158, stored !== null)) return x.refuse(158) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(157, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(158, stored.discarded)
+    state.loaded = x.wrote(159, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(160, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(159, size(state.loaded) === 0)) return x.refuse(159) // a stored CIB was loaded
+  if (!x.asked(161, size(state.loaded) === 0)) return x.refuse(161) // a stored CIB was loaded
   state.loaded = x.wrote(
-    160,
+    162,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1082,27 +1086,27 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(161, 'Syncing')
+  x.become(163, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(162, 'Syncing')
-  state.synced = x.wrote(163, ring)
-  state.replicas = x.wrote(164, members)
-  state.offers = x.wrote(165, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(166, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(167, emptyMap<NodeId, List<Revision>>())
-  state.sickDisks = x.wrote(168, emptyMap<NodeId, DiskCondition>())
-  state.fullDisks = x.wrote(169, emptySet<NodeId>())
+  x.become(164, 'Syncing')
+  state.synced = x.wrote(165, ring)
+  state.replicas = x.wrote(166, members)
+  state.offers = x.wrote(167, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(168, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(169, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(170, emptyMap<NodeId, DiskCondition>())
+  state.fullDisks = x.wrote(171, emptySet<NodeId>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(170, isPerishable(p.order))) {
+    if (x.asked(172, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        171,
+        173,
         put(
           state.pending,
           id,
@@ -1121,11 +1125,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(172, same(ring, state.synced))) return x.refuse(172) // the input is from an earlier ring
-  if (x.asked(173, state.diskCondition !== 'Healthy')) {
+  if (!x.asked(174, same(ring, state.synced))) return x.refuse(174) // the input is from an earlier ring
+  if (x.asked(175, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(174, config.comparesDigests)) {
+  if (x.asked(176, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1150,55 +1154,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(175, same(ring, state.synced))) {
-        state.digests = x.wrote(176, put(state.digests, from2, digest))
+      if (x.asked(177, same(ring, state.synced))) {
+        state.digests = x.wrote(178, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(177, same(ring2, state.synced))) {
+      if (x.asked(179, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          178,
+          180,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(179, subset(state.replicas, keysOf(state.offers)))) return x.refuse(179)
-        state.protocol = x.wrote(180, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '267:21'))
+        if (!x.asked(181, subset(state.replicas, keysOf(state.offers)))) return x.refuse(181)
+        state.protocol = x.wrote(182, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '267:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(181, state.protocol >= oldestProtocol)) return x.refuse(181)
+        if (!x.asked(183, state.protocol >= oldestProtocol)) return x.refuse(183)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
         const admitted = admitMembers(x)
-        if (x.asked(182, admitted && allHaveIt(x))) {
+        if (x.asked(184, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), false)
-        } else if (x.asked(183, admitted && self === newest(x))) {
+        } else if (x.asked(185, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(184, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(186, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(185, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(187, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(186, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(188, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(187, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(188, false)
+      if (x.asked(189, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(190, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, isForeignTo(x, from2))
         break matched
@@ -1206,54 +1210,61 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring6, commit: theirs3 } = msg
-      if (x.asked(189, same(ring6, state.synced))) {
-        state.commitOffers = x.wrote(190, put(state.commitOffers, from2, theirs3))
+      if (x.asked(191, same(ring6, state.synced))) {
+        state.commitOffers = x.wrote(192, put(state.commitOffers, from2, theirs3))
+        break matched
+      }
+    }
+    if (msg.kind === 'UncommittedInUse') {
+      const { ring: ring7 } = msg
+      if (x.asked(193, same(ring7, state.synced))) {
+        state.inUse = x.wrote(194, union(state.inUse, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
-      const { ring: ring7, revision: theirs4 } = msg
-      if (x.asked(191, same(ring7, state.synced) && state.phase === 'Accepting')) {
+      const { ring: ring8, revision: theirs4 } = msg
+      if (x.asked(195, same(ring8, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(192, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(196, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(193, state.phase === 'Accepting')) {
+      if (x.asked(197, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(194, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(198, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'RequestStored') {
-      const { ring: ring8, asker: asker2, id: id3 } = msg
-      if (x.asked(195, isOwnRequest(x, ring8, asker2, id3))) {
+      const { ring: ring9, asker: asker2, id: id3 } = msg
+      if (x.asked(199, isOwnRequest(x, ring9, asker2, id3))) {
         countDisk(x, id3, from2, true)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
-      const { ring: ring9, asker: asker3, id: id4 } = msg
-      if (x.asked(196, isOwnRequest(x, ring9, asker3, id4))) {
+      const { ring: ring10, asker: asker3, id: id4 } = msg
+      if (x.asked(200, isOwnRequest(x, ring10, asker3, id4))) {
         countDisk(x, id4, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskState') {
-      const { ring: ring10, condition } = msg
-      if (x.asked(197, same(ring10, state.synced))) {
+      const { ring: ring11, condition } = msg
+      if (x.asked(201, same(ring11, state.synced))) {
         noteDisk(x, from2, condition)
         break matched
       }
@@ -1268,16 +1279,16 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(198, state.phase === 'Syncing')) {
+  if (x.asked(202, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(199, 'Accepting')
-  state.writable = x.wrote(200, quorate)
-  if (!x.asked(201, quorate)) return x.refuse(201) // nothing changes without quorum
-  state.served = x.wrote(202, true)
-  if (x.asked(203, revision(x).ring.seq === 0)) {
+  x.become(203, 'Accepting')
+  state.writable = x.wrote(204, quorate)
+  if (!x.asked(205, quorate)) return x.refuse(205) // nothing changes without quorum
+  state.served = x.wrote(206, true)
+  if (x.asked(207, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -1291,16 +1302,16 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(204, !has(keysOf(state.pending), id))) return x.refuse(204) // the request is already pending
-  if (x.asked(205, state.wantsCib && same(order, RequestShutdown$({ kind: 'Retire' })))) {
+  if (!x.asked(208, !has(keysOf(state.pending), id))) return x.refuse(208) // the request is already pending
+  if (x.asked(209, state.wantsCib && same(order, RequestShutdown$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  if (x.asked(206, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(210, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    207,
+    211,
     put(
       state.pending,
       id,
@@ -1318,16 +1329,16 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
       }),
     ),
   )
-  if (x.asked(208, state.phase === 'Accepting')) {
+  if (x.asked(212, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(209, isPerishable(order))) {
+  } else if (x.asked(213, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(210, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(214, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -1724,23 +1735,28 @@ function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
   state.commitOffers = x.wrote(45, emptyMap<NodeId, CommitState>())
-  state.committing = x.wrote(46, false)
-  state.reportedRevision = x.wrote(47, null)
-  state.storedRevisions = x.wrote(48, emptyMap<NodeId, Revision>())
-  state.uncommitted = x.wrote(49, List.of<Uncommitted>())
-  state.unsavedRevisions = x.wrote(50, List.of<Revision>())
-  state.unsavedRevocations = x.wrote(51, List.of<RequestKey>())
+  state.inUse = x.wrote(46, emptySet<NodeId>())
+  state.committing = x.wrote(47, false)
+  state.reportedRevision = x.wrote(48, null)
+  state.storedRevisions = x.wrote(49, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(50, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(51, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(52, List.of<RequestKey>())
 }
 
-/** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu) */
+/** Earlier releases cannot decode these messages, and drop them. (spec/cluster/replication/commits.mu) */
 function offerCommitState(x: ReplicatorWork): void {
   const { config, state } = x
-  if (x.asked(52, config.tracksCommits)) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: CommitOffer$({ kind: 'CommitOffer', ring: state.synced, commit: ownCommitState(x) }),
-    }))
+  if (!x.asked(53, config.tracksCommits)) return // every stored change counts as committed
+  const own = ownCommitState(x)
+  if (x.asked(
+    54,
+    own.revision.epoch > 0 &&
+      configuration(x).lineage.items.some(r => older(own.committed, r) && r.ring.seq < own.usedOn),
+  )) {
+    x.emit(Announce$({ kind: 'Announce', word: UncommittedInUse$({ kind: 'UncommittedInUse', ring: state.synced }) }))
   }
+  x.emit(Announce$({ kind: 'Announce', word: CommitOffer$({ kind: 'CommitOffer', ring: state.synced, commit: own }) }))
 }
 
 /**
@@ -1749,20 +1765,20 @@ function offerCommitState(x: ReplicatorWork): void {
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.committing = x.wrote(53, allTrackCommits(x))
+  state.committing = x.wrote(55, allTrackCommits(x))
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(54, !state.committing)) {
+  if (x.asked(56, !state.committing)) {
     storeCommitState(x, null)
-  } else if (x.asked(55, size(holders) === 0)) {
+  } else if (x.asked(57, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:110:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:111:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:117:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:118:17'),
       restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of states.items) {
-      if (x.asked(56, older(merged.committed, one4.committed))) {
+      if (x.asked(58, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
     }
@@ -1778,7 +1794,7 @@ function adoptCommitState(x: ReplicatorWork): void {
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
-  if (x.asked(57, state.committing && state.hasQuorum)) {
+  if (x.asked(59, state.committing && state.hasQuorum)) {
     const restored = ownCommitState(x).restored && !subset(ringNodesOf(configuration(x).cluster), state.replicas)
     storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored }))
   }
@@ -1788,11 +1804,11 @@ function recordUse(x: ReplicatorWork): void {
 function reportRevision(x: ReplicatorWork): void {
   const { config, state } = x
   // the revision is committed or reported
-  if (!x.asked(58, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
-  if (!x.asked(59, state.writable)) return // nothing is committed without quorum
+  if (!x.asked(60, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(61, state.writable)) return // nothing is committed without quorum
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(60, revision(x))
-  if (x.asked(61, config.awaitsSaves)) {
+  state.reportedRevision = x.wrote(62, revision(x))
+  if (x.asked(63, config.awaitsSaves)) {
     awaitRevision(x)
   } else {
     announceStored(x, revision(x))
@@ -1802,7 +1818,7 @@ function reportRevision(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
-  if (x.asked(62, same(state.replicas, setOf<NodeId>([self])))) {
+  if (x.asked(64, same(state.replicas, setOf<NodeId>([self])))) {
     countStored(x, self, saved)
   } else {
     x.emit(Announce$({
@@ -1815,17 +1831,17 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 /** spec/cluster/replication/commits.mu */
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: ClusterRequest): void {
   const { config, state } = x
-  if (x.asked(63, countsDisks(x) || !mustBeStored(x, order))) {
+  if (x.asked(65, countsDisks(x) || !mustBeStored(x, order))) {
     x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
   }
-  if (x.asked(64, changesConfiguration(order) && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(65, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
-    if (x.asked(66, config.awaitsSaves)) {
+  if (x.asked(66, changesConfiguration(order) && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(67, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+    if (x.asked(68, config.awaitsSaves)) {
       reportRevision(x)
     }
-  } else if (x.asked(67, changesConfiguration(order))) {
+  } else if (x.asked(69, changesConfiguration(order))) {
     reportWhenStored(x, request)
-  } else if (x.asked(68, revocationNeedsSave(x, order))) {
+  } else if (x.asked(70, revocationNeedsSave(x, order))) {
     awaitRevocation(x, request)
   }
 }
@@ -1833,7 +1849,7 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Clus
 /** spec/cluster/replication/commits.mu */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(69, put(state.storedRevisions, member, theirs))
+  state.storedRevisions = x.wrote(71, put(state.storedRevisions, member, theirs))
   commitStored(x)
 }
 
@@ -1846,19 +1862,19 @@ function commitStored(x: ReplicatorWork): void {
       r => [r.epoch, r.ring.seq],
     ),
   )
-  if (!x.asked(70, last(candidates) !== null)) return // too few disks have a new revision
+  if (!x.asked(72, last(candidates) !== null)) return // too few disks have a new revision
   const stored = last(candidates)
   if (stored !== null) {
     // too few disks have a new revision
-    if (!x.asked(71, state.writable && !older(stored, ownCommitState(x).committed))) return
+    if (!x.asked(73, state.writable && !older(stored, ownCommitState(x).committed))) return
     storeCommitState(x, alter(ownCommitState(x), { committed: stored }))
     for (const one of state.uncommitted.items) {
-      if (x.asked(72, !older(stored, one.revision))) {
+      if (x.asked(74, !older(stored, one.revision))) {
         reportWhenStored(x, one.request)
       }
     }
     state.uncommitted = x.wrote(
-      73,
+      75,
       new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(stored, one2.revision))),
     )
   } else {}
@@ -1867,14 +1883,14 @@ function commitStored(x: ReplicatorWork): void {
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
-  state.unsavedRevisions = x.wrote(74, append(state.unsavedRevisions, revision(x)))
+  state.unsavedRevisions = x.wrote(76, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
-  state.unsavedRevocations = x.wrote(75, append(state.unsavedRevocations, request))
+  state.unsavedRevocations = x.wrote(77, append(state.unsavedRevocations, request))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
 }
 
@@ -1887,8 +1903,8 @@ function failUncommitted(x: ReplicatorWork): void {
   for (const one of state.uncommitted.items) {
     reportStored(x, one.request, false)
   }
-  state.uncommitted = x.wrote(76, List.of<Uncommitted>())
-  state.reportedRevision = x.wrote(77, null)
+  state.uncommitted = x.wrote(78, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(79, null)
 }
 
 /**
@@ -1899,13 +1915,13 @@ function failUncommitted(x: ReplicatorWork): void {
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(78, foreign)) {
+  if (x.asked(80, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(79, !same(given2, before2))) {
+  } else if (x.asked(81, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(80, conflict)) {
+    if (x.asked(82, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
@@ -1920,7 +1936,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(81, size(state.discarded) !== 0)) {
+  if (x.asked(83, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
@@ -1931,7 +1947,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
       }),
     }))
   }
-  state.founders = x.wrote(82, foundingNodes(x))
+  state.founders = x.wrote(84, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
@@ -1942,7 +1958,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
 /** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(83, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(85, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
 /**
@@ -1952,8 +1968,8 @@ function preserve(x: ReplicatorWork, loser: Configuration): void {
 function reportFullDisk(x: ReplicatorWork): void {
   const { state } = x
   const wasFull = state.diskFull
-  state.diskFull = x.wrote(84, among<DiskCondition>(state.diskCondition, 'Full', 'Failing'))
-  if (x.asked(85, (state.diskFull || wasFull) && (state.phase === 'Syncing' || !countsDisks(x)))) {
+  state.diskFull = x.wrote(86, among<DiskCondition>(state.diskCondition, 'Full', 'Failing'))
+  if (x.asked(87, (state.diskFull || wasFull) && (state.phase === 'Syncing' || !countsDisks(x)))) {
     x.emit(Announce$({
       kind: 'Announce',
       word: DiskReport$({ kind: 'DiskReport', ring: state.synced, full: state.diskFull }),
@@ -1964,9 +1980,9 @@ function reportFullDisk(x: ReplicatorWork): void {
 /** spec/cluster/older-protocols/space-checks.mu */
 function askForSpace(x: ReplicatorWork, id: number, edit: Edit): void {
   const { config, state } = x
-  if (x.asked(86, config.checksStorage && (size(state.fullDisks) !== 0 || edit.bytes > largestUncheckedEdit))) {
+  if (x.asked(88, config.checksStorage && (size(state.fullDisks) !== 0 || edit.bytes > largestUncheckedEdit))) {
     state.pending = x.wrote(
-      87,
+      89,
       put(
         state.pending,
         id,
@@ -1990,9 +2006,9 @@ function receiveOfSpace(x: ReplicatorWork, msg: ControllerMessage, from2: NodeId
   matched: {
     if (msg.kind === 'DiskReport') {
       const { ring, full } = msg
-      if (x.asked(88, same(ring, state.synced))) {
+      if (x.asked(90, same(ring, state.synced))) {
         state.fullDisks = x.wrote(
-          89,
+          91,
           full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
         )
         break matched
@@ -2000,14 +2016,14 @@ function receiveOfSpace(x: ReplicatorWork, msg: ControllerMessage, from2: NodeId
     }
     if (msg.kind === 'SpaceWanted') {
       const { ring: ring2, id, bytes } = msg
-      if (x.asked(90, same(ring2, state.synced))) {
+      if (x.asked(92, same(ring2, state.synced))) {
         x.emit(CheckSpace$({ kind: 'CheckSpace', request: RequestKey$({ ring: ring2, asker: from2, id }), bytes }))
         break matched
       }
     }
     if (msg.kind === 'SpaceReport') {
       const { ring: ring3, asker, id: id2, enough } = msg
-      if (x.asked(91, isOwnRequest(x, ring3, asker, id2))) {
+      if (x.asked(93, isOwnRequest(x, ring3, asker, id2))) {
         countSpace(x, id2, from2, enough)
         break matched
       }
@@ -2027,12 +2043,12 @@ function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boole
   const { state } = x
   // the ring is ending, so the check will be repeated
   if (!x.asked(
-    92,
+    94,
     state.phase === 'Accepting' &&
       has(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:59:43').unchecked, member),
   )) return
   state.pending = x.wrote(
-    93,
+    95,
     put(
       state.pending,
       id,
@@ -2044,10 +2060,10 @@ function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boole
       }),
     ),
   )
-  if (x.asked(94, !enough)) {
+  if (x.asked(96, !enough)) {
     refuseForSpace(x, id, member)
   } else if (x.asked(
-    95,
+    97,
     size(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:63:15').unchecked) === 0,
   )) {
     multicastRequest(x, id)
@@ -2057,9 +2073,9 @@ function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boole
 /** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(96, List.of<Configuration>(now))
+  state.loaded = x.wrote(98, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(97, state.phase === 'Accepting')) {
+  if (x.asked(99, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -2071,8 +2087,8 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: RequestSubmitted$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '340:52').order,
-      base: valueAt(state.pending, id, '340:77').base,
+      order: valueAt(state.pending, id, '341:52').order,
+      base: valueAt(state.pending, id, '341:77').base,
     }),
   }))
 }
@@ -2086,21 +2102,21 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: numbe
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(98, allowed)) {
+      if (x.asked(100, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(99, allowed)) {
+      if (x.asked(101, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(100, allowed)) {
+      if (x.asked(102, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -2110,56 +2126,56 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: numbe
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(101, !granted)) {
+      if (x.asked(103, !granted)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(102, allowed)) {
+      if (x.asked(104, allowed)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(103, allowed)) {
+  if (x.asked(105, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(104, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(106, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    105,
-    put(state.pending, id, alter(valueAt(state.pending, id, '361:5'), { waiting: state.replicas })),
+    107,
+    put(state.pending, id, alter(valueAt(state.pending, id, '362:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
-    106,
+    108,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, '362:5'), { needsDisks: countsDisks(x) && mustBeStored(x, order) }),
+      alter(valueAt(state.pending, id, '363:5'), { needsDisks: countsDisks(x) && mustBeStored(x, order) }),
     ),
   )
-  if (x.asked(107, !same(revision(x), before2))) {
-    state.pending = x.wrote(
-      108,
-      put(state.pending, id, alter(valueAt(state.pending, id, '363:31'), { revision: revision(x) })),
-    )
-  }
-  if (x.asked(109, order.kind === 'Revise')) {
+  if (x.asked(109, !same(revision(x), before2))) {
     state.pending = x.wrote(
       110,
-      put(state.pending, id, alter(valueAt(state.pending, id, '364:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '364:31'), { revision: revision(x) })),
+    )
+  }
+  if (x.asked(111, order.kind === 'Revise')) {
+    state.pending = x.wrote(
+      112,
+      put(state.pending, id, alter(valueAt(state.pending, id, '365:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    111,
-    put(state.pending, id, alter(valueAt(state.pending, id, '365:5'), { refused: !accepted })),
+    113,
+    put(state.pending, id, alter(valueAt(state.pending, id, '366:5'), { refused: !accepted })),
   )
-  if (x.asked(112, !accepted && !valueAt(state.pending, id, '368:29').repeated)) {
+  if (x.asked(114, !accepted && !valueAt(state.pending, id, '369:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(113, !allowed)) {
+  if (x.asked(115, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -2170,27 +2186,27 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: numbe
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(114, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(116, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(115, size(results) === 0)) {
+  if (x.asked(117, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(116, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(117, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(118, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(119, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(118, edit.resolves)) {
+  if (x.asked(120, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '396:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '397:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -2206,7 +2222,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(119, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(121, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2216,14 +2232,14 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(120, valueAt(state.pending, id, '418:10').waiting !== null)) return
+  if (!x.asked(122, valueAt(state.pending, id, '419:10').waiting !== null)) return
   state.pending = x.wrote(
-    121,
+    123,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, '419:5'), {
-        waiting: without(valueAt(state.pending, id, '419:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
+      alter(valueAt(state.pending, id, '420:5'), {
+        waiting: without(valueAt(state.pending, id, '420:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
       }),
     ),
   )
@@ -2232,9 +2248,9 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const one = valueAt(state.pending, id, '423:15')
+  const one = valueAt(state.pending, id, '424:15')
   if (x.asked(
-    122,
+    124,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
   )) {
     answer(x, id, true)
@@ -2244,19 +2260,19 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 /** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '431:32').refused
-  if (x.asked(123, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '432:32').refused
+  if (x.asked(125, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '433:11').revision
+  const made = valueAt(state.pending, id, '434:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(124, done2 && made.epoch > 0)) {
+      if (x.asked(126, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
-          unstored: valueAt(state.pending, id, '436:22').needsDisks
-            ? without(state.replicas, valueAt(state.pending, id, '436:61').storedBy)
+          unstored: valueAt(state.pending, id, '437:22').needsDisks
+            ? without(state.replicas, valueAt(state.pending, id, '437:61').storedBy)
             : emptySet<NodeId>(),
         }))
         break matched
@@ -2267,7 +2283,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(125, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(127, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
 }
 
@@ -2296,8 +2312,8 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(126, List.of<Configuration>())
-  state.conflicts = x.wrote(127, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(128, List.of<Configuration>())
+  state.conflicts = x.wrote(129, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2475,6 +2491,19 @@ function allTrackCommits({ state }: ReplicatorReading): boolean {
   return state.protocol >= commitProtocol && subset(state.replicas, keysOf(state.commitOffers))
 }
 
+/**
+ * Whether a member may have forgotten a later ring that did without the uncommitted revision of `holder`. That is no reason to undo
+ * a change which a later ring is known to have used, unless it lacks a committed one.
+ * (spec/cluster/replication/commits.mu)
+ */
+function mayHaveReplaced({ state }: ReplicatorReading, other: CommitState, holder: NodeId): boolean {
+  return other.restored &&
+    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:89:33').revision) &&
+    !(has(state.inUse, holder) &&
+      state.protocol >= diskQuorumProtocol &&
+      same(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:90:89').committed))
+}
+
 /** spec/cluster/replication/commits.mu */
 function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
@@ -2483,17 +2512,13 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   }
   const states = dropKeys(state.commitOffers, state.outsiders)
   const open = keepPairs(states, (n, one) => states.values.every(other => older(other.committed, one.revision)))
-  const doubtful = setOf<NodeId>(
-    pairs(open).filter(([n2, one2]) => upToDate(states).values.some(other2 => mayHaveReplaced(other2, one2))).map(
-      ([n2, one2]) => n2
-    ),
-  )
+  const doubtful = only(keysOf(open), n2 => upToDate(states).values.some(other2 => mayHaveReplaced(x, other2, n2)))
   return union(
     doubtful,
     setOf<NodeId>(
       pairs(open).filter(
-        ([n3, one3]) => dropKeys(upToDate(states), doubtful).values.some(other3 => other3.usedOn > one3.usedOn)
-      ).map(([n3, one3]) => n3),
+        ([n3, one2]) => dropKeys(upToDate(states), doubtful).values.some(other3 => other3.usedOn > one2.usedOn)
+      ).map(([n3, one2]) => n3),
     ),
   )
 }
@@ -2505,8 +2530,8 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:97:11'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:98:45'))
+    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:104:11'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:105:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2587,7 +2612,7 @@ function isCurrent(x: ReplicatorReading, base: Revision): boolean {
 
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '444:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '445:55') })
 }
 
 /**
@@ -2671,174 +2696,178 @@ const sitesOfReplicator: readonly Site[] = [
   /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
   /* 41 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 247, column: 8, text: 'now != given' },
   /* 42 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 43 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 61, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'commitState := now', field: 'commitState' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'committing := false', field: 'committing' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 72, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 73, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 74, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 75, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 79, column: 8, text: 'config.tracksCommits' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 102, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 105, column: 8, text: 'not committing' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 107, column: 15, text: 'holders == []' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 115, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 124, column: 8, text: 'committing and hasQuorum' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 135, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 59 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 136, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 138, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 139, column: 8, text: 'config.awaitsSaves' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 142, column: 8, text: 'replicas == { self }' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 152, column: 8, text: 'countsDisks() or not mustBeStored(order)' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 155, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 156, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 157, column: 10, text: 'config.awaitsSaves' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 15, text: 'changesConfiguration(order)' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 166, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 70 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 71 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 174, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 178, column: 10, text: 'not older(stored, one.revision)' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 180, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 25, column: 5, text: 'diskFull := diskCondition in { Full, Failing }', field: 'diskFull' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 26, column: 8, text: '(diskFull or wasFull) and (phase == Syncing or not countsDisks())' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 32, column: 8, text: 'config.checksStorage and (fullDisks != {} or edit.bytes > largestUncheckedEdit)' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 33, column: 7, text: 'pending[id].unchecked := replicas', field: 'pending' },
-  /* 88 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 42, column: 36, text: 'ring == synced' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 42, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 90 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 44, column: 42, text: 'ring == synced' },
-  /* 91 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 48, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 92 */ { kind: 'when', file: 'spec/cluster/older-protocols/space-checks.mu', line: 59, column: 10, text: 'phase == Accepting and member in pending[id].unchecked', reason: 'the ring is ending, so the check will be repeated' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 60, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
-  /* 94 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 61, column: 8, text: 'not enough' },
-  /* 95 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 63, column: 15, text: 'pending[id].unchecked == {}' },
-  /* 96 */ { kind: 'assign', file, line: 223, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 97 */ { kind: 'if', file, line: 225, column: 8, text: 'phase == Accepting' },
-  /* 98 */ { kind: 'where', file, line: 350, column: 26, text: 'allowed' },
-  /* 99 */ { kind: 'where', file, line: 351, column: 41, text: 'allowed' },
-  /* 100 */ { kind: 'where', file, line: 352, column: 34, text: 'allowed' },
-  /* 101 */ { kind: 'where', file, line: 356, column: 38, text: 'not granted' },
-  /* 102 */ { kind: 'if', file, line: 357, column: 15, text: 'allowed' },
-  /* 103 */ { kind: 'if', file, line: 359, column: 8, text: 'allowed' },
-  /* 104 */ { kind: 'when', file, line: 360, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 105 */ { kind: 'assign', file, line: 361, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 106 */ { kind: 'assign', file, line: 362, column: 5, text: 'pending[id].needsDisks := countsDisks() and mustBeStored(order)', field: 'pending' },
-  /* 107 */ { kind: 'if', file, line: 363, column: 8, text: 'revision() != before' },
-  /* 108 */ { kind: 'assign', file, line: 363, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 109 */ { kind: 'if', file, line: 364, column: 8, text: 'order is Revise(_)' },
-  /* 110 */ { kind: 'assign', file, line: 364, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 111 */ { kind: 'assign', file, line: 365, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 112 */ { kind: 'if', file, line: 368, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 113 */ { kind: 'if', file, line: 372, column: 8, text: 'not allowed' },
-  /* 114 */ { kind: 'if', file, line: 378, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 115 */ { kind: 'if', file, line: 383, column: 8, text: 'results == []' },
-  /* 116 */ { kind: 'if', file, line: 387, column: 8, text: 'edit.content == Unchanged' },
-  /* 117 */ { kind: 'if', file, line: 390, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 118 */ { kind: 'if', file, line: 393, column: 8, text: 'edit.resolves' },
-  /* 119 */ { kind: 'when', file, line: 410, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 120 */ { kind: 'when', file, line: 418, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 121 */ { kind: 'assign', file, line: 419, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 122 */ { kind: 'if', file, line: 424, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 123 */ { kind: 'if', file, line: 432, column: 8, text: 'decided and not done' },
-  /* 124 */ { kind: 'where', file, line: 434, column: 24, text: 'done and made.epoch > 0' },
-  /* 125 */ { kind: 'assign', file, line: 440, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 126 */ { kind: 'assign', file, line: 472, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 127 */ { kind: 'assign', file, line: 473, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 128 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 71, column: 10, text: 'config.tracksCommits and Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 72, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 78, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 79, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 132 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'replicas != {}' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 81, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
-  /* 134 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 121, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 143 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'established := true', field: 'established' },
-  /* 147 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 55, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 56, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 151 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 153 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 156 */ { kind: 'when', file, line: 202, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 157 */ { kind: 'assign', file, line: 203, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 158 */ { kind: 'assign', file, line: 204, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 159 */ { kind: 'when', file, line: 208, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 160 */ { kind: 'assign', file, line: 209, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 161 */ { kind: 'assign', file, line: 230, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 162 */ { kind: 'assign', file, line: 232, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 163 */ { kind: 'assign', file, line: 233, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 164 */ { kind: 'assign', file, line: 234, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 165 */ { kind: 'assign', file, line: 235, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 166 */ { kind: 'assign', file, line: 236, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 167 */ { kind: 'assign', file, line: 237, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 168 */ { kind: 'assign', file, line: 238, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 169 */ { kind: 'assign', file, line: 239, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 170 */ { kind: 'if', file, line: 243, column: 10, text: 'isPerishable(p.order)' },
-  /* 171 */ { kind: 'assign', file, line: 246, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_), storedBy: {}, unable: {} }', field: 'pending' },
-  /* 172 */ { kind: 'when', file, line: 251, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 173 */ { kind: 'if', file, line: 252, column: 8, text: 'diskCondition != Healthy' },
-  /* 174 */ { kind: 'if', file, line: 253, column: 8, text: 'config.comparesDigests' },
-  /* 175 */ { kind: 'where', file, line: 263, column: 37, text: 'ring == synced' },
-  /* 176 */ { kind: 'assign', file, line: 263, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 177 */ { kind: 'where', file, line: 264, column: 59, text: 'ring == synced' },
-  /* 178 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 179 */ { kind: 'when', file, line: 266, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 180 */ { kind: 'assign', file, line: 267, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 181 */ { kind: 'when', file, line: 268, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 182 */ { kind: 'if', file, line: 271, column: 12, text: 'admitted and allHaveIt()' },
-  /* 183 */ { kind: 'if', file, line: 273, column: 19, text: 'admitted and self == newest()' },
-  /* 184 */ { kind: 'assign', file, line: 276, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 185 */ { kind: 'where', file, line: 278, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 186 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 187 */ { kind: 'where', file, line: 288, column: 38, text: 'ring == synced and wantsCib' },
-  /* 188 */ { kind: 'assign', file, line: 289, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 189 */ { kind: 'where', file, line: 293, column: 39, text: 'ring == synced' },
-  /* 190 */ { kind: 'assign', file, line: 293, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 191 */ { kind: 'where', file, line: 294, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 192 */ { kind: 'assign', file, line: 295, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 193 */ { kind: 'where', file, line: 296, column: 47, text: 'phase == Accepting' },
-  /* 194 */ { kind: 'where', file, line: 297, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 195 */ { kind: 'where', file, line: 298, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 196 */ { kind: 'where', file, line: 299, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 197 */ { kind: 'where', file, line: 300, column: 40, text: 'ring == synced' },
-  /* 198 */ { kind: 'if', file, line: 309, column: 8, text: 'phase == Syncing' },
-  /* 199 */ { kind: 'assign', file, line: 312, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 200 */ { kind: 'assign', file, line: 313, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 201 */ { kind: 'when', file, line: 314, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 202 */ { kind: 'assign', file, line: 315, column: 5, text: 'served := true', field: 'served' },
-  /* 203 */ { kind: 'if', file, line: 317, column: 8, text: 'revision().ring.seq == 0' },
-  /* 204 */ { kind: 'when', file, line: 329, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 205 */ { kind: 'if', file, line: 330, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 206 */ { kind: 'if', file, line: 331, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 207 */ { kind: 'assign', file, line: 336, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 208 */ { kind: 'if', file, line: 337, column: 8, text: 'phase == Accepting' },
-  /* 209 */ { kind: 'if', file, line: 337, column: 50, text: 'isPerishable(order)' },
-  /* 210 */ { kind: 'assign', file, line: 342, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 43 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 56, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 57, column: 5, text: 'commitState := now', field: 'commitState' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'inUse := {}', field: 'inUse' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'committing := false', field: 'committing' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 53 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 75, column: 10, text: 'config.tracksCommits', reason: 'every stored change counts as committed' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 77, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 109, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 8, text: 'not committing' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 114, column: 15, text: 'holders == []' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 122, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 131, column: 8, text: 'committing and hasQuorum' },
+  /* 60 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 142, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 61 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 143, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 145, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 8, text: 'config.awaitsSaves' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 149, column: 8, text: 'replicas == { self }' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 159, column: 8, text: 'countsDisks() or not mustBeStored(order)' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 162, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 163, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 164, column: 10, text: 'config.awaitsSaves' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 165, column: 15, text: 'changesConfiguration(order)' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 167, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 173, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 72 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 181, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 181, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 185, column: 10, text: 'not older(stored, one.revision)' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 187, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 25, column: 5, text: 'diskFull := diskCondition in { Full, Failing }', field: 'diskFull' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 26, column: 8, text: '(diskFull or wasFull) and (phase == Syncing or not countsDisks())' },
+  /* 88 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 32, column: 8, text: 'config.checksStorage and (fullDisks != {} or edit.bytes > largestUncheckedEdit)' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 33, column: 7, text: 'pending[id].unchecked := replicas', field: 'pending' },
+  /* 90 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 42, column: 36, text: 'ring == synced' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 42, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 92 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 44, column: 42, text: 'ring == synced' },
+  /* 93 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 48, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 94 */ { kind: 'when', file: 'spec/cluster/older-protocols/space-checks.mu', line: 59, column: 10, text: 'phase == Accepting and member in pending[id].unchecked', reason: 'the ring is ending, so the check will be repeated' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 60, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 61, column: 8, text: 'not enough' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 63, column: 15, text: 'pending[id].unchecked == {}' },
+  /* 98 */ { kind: 'assign', file, line: 223, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 99 */ { kind: 'if', file, line: 225, column: 8, text: 'phase == Accepting' },
+  /* 100 */ { kind: 'where', file, line: 351, column: 26, text: 'allowed' },
+  /* 101 */ { kind: 'where', file, line: 352, column: 41, text: 'allowed' },
+  /* 102 */ { kind: 'where', file, line: 353, column: 34, text: 'allowed' },
+  /* 103 */ { kind: 'where', file, line: 357, column: 38, text: 'not granted' },
+  /* 104 */ { kind: 'if', file, line: 358, column: 15, text: 'allowed' },
+  /* 105 */ { kind: 'if', file, line: 360, column: 8, text: 'allowed' },
+  /* 106 */ { kind: 'when', file, line: 361, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 107 */ { kind: 'assign', file, line: 362, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 108 */ { kind: 'assign', file, line: 363, column: 5, text: 'pending[id].needsDisks := countsDisks() and mustBeStored(order)', field: 'pending' },
+  /* 109 */ { kind: 'if', file, line: 364, column: 8, text: 'revision() != before' },
+  /* 110 */ { kind: 'assign', file, line: 364, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 111 */ { kind: 'if', file, line: 365, column: 8, text: 'order is Revise(_)' },
+  /* 112 */ { kind: 'assign', file, line: 365, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 113 */ { kind: 'assign', file, line: 366, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 114 */ { kind: 'if', file, line: 369, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 115 */ { kind: 'if', file, line: 373, column: 8, text: 'not allowed' },
+  /* 116 */ { kind: 'if', file, line: 379, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 117 */ { kind: 'if', file, line: 384, column: 8, text: 'results == []' },
+  /* 118 */ { kind: 'if', file, line: 388, column: 8, text: 'edit.content == Unchanged' },
+  /* 119 */ { kind: 'if', file, line: 391, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 120 */ { kind: 'if', file, line: 394, column: 8, text: 'edit.resolves' },
+  /* 121 */ { kind: 'when', file, line: 411, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 122 */ { kind: 'when', file, line: 419, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 123 */ { kind: 'assign', file, line: 420, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 124 */ { kind: 'if', file, line: 425, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 125 */ { kind: 'if', file, line: 433, column: 8, text: 'decided and not done' },
+  /* 126 */ { kind: 'where', file, line: 435, column: 24, text: 'done and made.epoch > 0' },
+  /* 127 */ { kind: 'assign', file, line: 441, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 128 */ { kind: 'assign', file, line: 473, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 129 */ { kind: 'assign', file, line: 474, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 71, column: 10, text: 'config.tracksCommits and Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 72, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 132 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 78, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 79, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'replicas != {}' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 81, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
+  /* 136 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 121, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 145 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'established := true', field: 'established' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 50, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 51, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 153 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 155 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 158 */ { kind: 'when', file, line: 202, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 159 */ { kind: 'assign', file, line: 203, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 160 */ { kind: 'assign', file, line: 204, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 161 */ { kind: 'when', file, line: 208, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 162 */ { kind: 'assign', file, line: 209, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 163 */ { kind: 'assign', file, line: 230, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 164 */ { kind: 'assign', file, line: 232, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 165 */ { kind: 'assign', file, line: 233, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 166 */ { kind: 'assign', file, line: 234, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 167 */ { kind: 'assign', file, line: 235, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 168 */ { kind: 'assign', file, line: 236, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 169 */ { kind: 'assign', file, line: 237, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 170 */ { kind: 'assign', file, line: 238, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 171 */ { kind: 'assign', file, line: 239, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 172 */ { kind: 'if', file, line: 243, column: 10, text: 'isPerishable(p.order)' },
+  /* 173 */ { kind: 'assign', file, line: 246, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_), storedBy: {}, unable: {} }', field: 'pending' },
+  /* 174 */ { kind: 'when', file, line: 251, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 175 */ { kind: 'if', file, line: 252, column: 8, text: 'diskCondition != Healthy' },
+  /* 176 */ { kind: 'if', file, line: 253, column: 8, text: 'config.comparesDigests' },
+  /* 177 */ { kind: 'where', file, line: 263, column: 37, text: 'ring == synced' },
+  /* 178 */ { kind: 'assign', file, line: 263, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 179 */ { kind: 'where', file, line: 264, column: 59, text: 'ring == synced' },
+  /* 180 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 181 */ { kind: 'when', file, line: 266, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 182 */ { kind: 'assign', file, line: 267, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 183 */ { kind: 'when', file, line: 268, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 184 */ { kind: 'if', file, line: 271, column: 12, text: 'admitted and allHaveIt()' },
+  /* 185 */ { kind: 'if', file, line: 273, column: 19, text: 'admitted and self == newest()' },
+  /* 186 */ { kind: 'assign', file, line: 276, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 187 */ { kind: 'where', file, line: 278, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 188 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 189 */ { kind: 'where', file, line: 288, column: 38, text: 'ring == synced and wantsCib' },
+  /* 190 */ { kind: 'assign', file, line: 289, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 191 */ { kind: 'where', file, line: 293, column: 39, text: 'ring == synced' },
+  /* 192 */ { kind: 'assign', file, line: 293, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 193 */ { kind: 'where', file, line: 294, column: 36, text: 'ring == synced' },
+  /* 194 */ { kind: 'assign', file, line: 294, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 195 */ { kind: 'where', file, line: 295, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 196 */ { kind: 'assign', file, line: 296, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 197 */ { kind: 'where', file, line: 297, column: 47, text: 'phase == Accepting' },
+  /* 198 */ { kind: 'where', file, line: 298, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 199 */ { kind: 'where', file, line: 299, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 200 */ { kind: 'where', file, line: 300, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 201 */ { kind: 'where', file, line: 301, column: 40, text: 'ring == synced' },
+  /* 202 */ { kind: 'if', file, line: 310, column: 8, text: 'phase == Syncing' },
+  /* 203 */ { kind: 'assign', file, line: 313, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 204 */ { kind: 'assign', file, line: 314, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 205 */ { kind: 'when', file, line: 315, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 206 */ { kind: 'assign', file, line: 316, column: 5, text: 'served := true', field: 'served' },
+  /* 207 */ { kind: 'if', file, line: 318, column: 8, text: 'revision().ring.seq == 0' },
+  /* 208 */ { kind: 'when', file, line: 330, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 209 */ { kind: 'if', file, line: 331, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 210 */ { kind: 'if', file, line: 332, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 211 */ { kind: 'assign', file, line: 337, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 212 */ { kind: 'if', file, line: 338, column: 8, text: 'phase == Accepting' },
+  /* 213 */ { kind: 'if', file, line: 338, column: 50, text: 'isPerishable(order)' },
+  /* 214 */ { kind: 'assign', file, line: 343, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2877,6 +2906,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'hasQuorum', shape: { kind: 'bool' }, durable: false },
     { name: 'commitState', shape: { kind: 'option', of: CommitStateShape }, durable: false },
     { name: 'commitOffers', shape: { kind: 'map', key: { kind: 'node' }, of: CommitStateShape }, durable: false },
+    { name: 'inUse', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'committing', shape: { kind: 'bool' }, durable: false },
     { name: 'reportedRevision', shape: { kind: 'option', of: RevisionShape }, durable: false },
     { name: 'storedRevisions', shape: { kind: 'map', key: { kind: 'node' }, of: RevisionShape }, durable: false },

@@ -59,8 +59,10 @@ machine Inheritance {
 
 // ---------------------------------------------------------------- agents in flight
 
+const switchOn: text = "on"
+
 /// Whether an agent must not start if its record cannot be written. A successor that missed it could allow a second instance.
-fn needsRecord(task: text): bool = task in { taskStart, taskPromote, taskMigrateTo, taskMigrateFrom, "on" }
+fn needsRecord(task: text): bool = task in { taskStart, taskPromote, taskMigrateTo, taskMigrateFrom, switchOn }
 
 /// Whether an action whose process is not recorded may still be in flight: the daemon has died just when it began the action.
 /// `timeLeft` is in milliseconds. `hasCandidate`: some process that has started since may be its agent.

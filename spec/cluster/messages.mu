@@ -304,6 +304,8 @@ type ControllerMessage as "CibWord" =
   | RequestStored(ring: Ring, asker: Node, id: int)
   // It is sent at each change, and on a new ring unless the disk is healthy.
   | DiskState(ring: Ring, condition: DiskCondition)
+  // Sent before `CommitOffer`: a later quorate ring has used one of the sender's uncommitted changes.
+  | UncommittedInUse(ring: Ring)
   // The sender's status, on a new ring (`cluster/controller/status-exchange`).
   | StatusReport(ring: Ring, report: MemberStatus, knowledge: Knowledge)
 

@@ -291,6 +291,7 @@ machine Replicator {
         adopt(complete, isForeignTo(from))
       }
       CommitOffer(ring, theirs) where ring == synced => commitOffers[from] := theirs
+      UncommittedInUse(ring) where ring == synced => inUse := inUse + { from }
       RevisionStored(ring, theirs) where ring == synced and phase == Accepting => countStored(from, theirs)
       ConflictReport(revisions) => conflicts[from] := revisions
       RequestSubmitted(id, order, base) where phase == Accepting => apply(id, order, base, from)

@@ -23,6 +23,7 @@ const resourceMachines = [
   'Fencer',
   'FenceHistory',
   'RemoteNodes',
+  'Inheritance',
   'Controller',
   'Executor',
 ]
@@ -30,7 +31,7 @@ const resourceMachines = [
 /** The stacks of `spec/cluster/stacks.mu`: nodes that run resources, without and with satellites. */
 export const controllerMachines = [...corosyncMachines, ...resourceMachines]
 export const controllerParentMachines = [...parentMachines, ...resourceMachines]
-export const remoteMachines = [...satelliteMachines, 'RemoteExecutor', 'Executor']
+export const remoteMachines = [...satelliteMachines, 'Inheritance', 'RemoteExecutor', 'Executor']
 
 /**
  * The stack of a node that only replaces corosync. Like the other stacks here, it uses the generated machines. Loading the specs

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import { keepPairs } from '../../../src/core/ops.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { type Rec, type SortedMap, maker, same } from '../../../src/core/value.ts'
+import { type Rec, type SortedMap, maker } from '../../../src/core/value.ts'
 import { type RequestKey, RequestKeyShape } from '../../cluster/replication/storage.ts'
 import { type CommitState, CommitStateShape, type Revision, RevisionShape, older } from '../../cluster/revisions.ts'
 
@@ -60,14 +60,4 @@ export function presumedCommitted(revision: Revision): CommitState {
 /** The members that have every committed revision, or one that wins against it. */
 export function upToDate(states: SortedMap<NodeId, CommitState>): SortedMap<NodeId, CommitState> {
   return keepPairs(states, (n, one) => !states.values.some(other => older(one.revision, other.committed)))
-}
-
-/**
- * Whether a member may have forgotten a later ring that did without the uncommitted revision of `one`. That is no reason to undo a
- * revision which a later ring is known to have used, unless it lacks a committed one.
- */
-export function mayHaveReplaced(other: CommitState, one: CommitState): boolean {
-  return other.restored &&
-    older(other.revision, one.revision) &&
-    (one.usedOn <= one.revision.ring.seq || !same(other.revision, one.committed))
 }

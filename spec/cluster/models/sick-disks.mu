@@ -29,7 +29,7 @@ model SickDiskRules {
       n.writable and size(n.replicas) == size(members) and size(n.versions) == 1 and not n.awaitsCommit
 }
 
-/// The disk of node 3 hangs with the first edit, and nobody has noticed that yet.
+/// The disk of node 3 hangs with the first edit, and no member has noticed that yet.
 model OneDiskHangs of SickDiskRules {
   world {
     links stream, notice Gone

@@ -73,13 +73,13 @@ mutant UrgencyDropsNotifications of Controller on ScoreNotifiedWithoutTicket {
 
 /// The target's history is trusted, although the guest has arrived there and the history shows it as stopped.
 mutant MigrationTargetTrusted of Controller on MigrationSourceLost {
-  change `doubted := doubts` to `doubted := {}`
+  change `doubted := doubted + known.doubted` to ``
   caught by nothingRefused
 }
 
 /// Only known migrations are in doubt, but the source alone had begun this one when the ring broke.
 mutant OnlyKnownMigrationsDoubted of Controller on MigrationUnseen {
-  change `doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)` to ``
+  change `doubtMigratable(cluster.cib)` to ``
   caught by once
 }
 

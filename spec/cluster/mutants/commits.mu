@@ -1,6 +1,7 @@
 /// Faults in telling abandoned changes from committed ones.
 
 use cluster/replication: Replicator
+use cluster/models/contracts/controller: UsedChangeUndone
 use cluster/models/commits: AbandonedAtRestart, AbandonedChange, CommittedInPair, CommittedOnOneDisk
 
 /// The newest revision always wins, as in protocol 9.
@@ -17,8 +18,8 @@ mutant ForgetsCommitState of Replicator on AbandonedAtRestart {
 
 /// The revision of the latest quorate ring always wins.
 mutant NeverCommits of Replicator on CommittedOnOneDisk {
-  change `storeCommitState(Some(ownCommitState() with { committed: theirs }))` to `if theirs.epoch == 0 {
-    storeCommitState(Some(ownCommitState() with { committed: theirs })) }`
+  change `storeCommitState(Some(ownCommitState() with { committed: stored }))` to `if stored.epoch == 0 {
+    storeCommitState(Some(ownCommitState() with { committed: stored })) }`
   caught by neverReverted
 }
 
@@ -26,4 +27,10 @@ mutant NeverCommits of Replicator on CommittedOnOneDisk {
 mutant AcknowledgesUncommitted of Replicator on CommittedInPair {
   change `changesConfiguration(order) and awaitsCommit()` to `false`
   caught by committedFirst
+}
+
+/// A restart undoes an uncommitted change, although a later ring is known to have used it.
+mutant UndoesUsedChange of Replicator on UsedChangeUndone {
+  change `holder in inUse and` to `false and`
+  caught by neverRevived
 }

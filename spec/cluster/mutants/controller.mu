@@ -84,8 +84,8 @@ mutant TakesSilenceForDeath of Controller on ClusterPart {
 
 /// A starting cluster assumes that absent nodes have shut down cleanly.
 mutant TrustsUnseenNodes of Controller on ClusterRestartsAll {
-  change `doubted := doubts` to `doubted := doubts
-    cib.nodes := [if node.nodeState == None then asFenced(node) else node for node in cib.nodes]`
+  change `rememberMigrations(cib)` to `rememberMigrations(cib)
+    cib.nodes := [if node.nodeState == None then asShutDown(node) else node for node in cib.nodes]`
   caught by once
 }
 
@@ -244,7 +244,7 @@ mutant WatchesTwice of Executor on ClusterWatched {
 
 /// One partition acts as if it had quorum.
 mutant ActsWithoutQuorum of Controller on ClusterPart {
-  change `replica.cluster.cib.quorate := quorum()` to `replica.cluster.cib.quorate := true`
+  change `replica.cluster.cib.quorate := has` to `replica.cluster.cib.quorate := true`
   caught by withQuorum
 }
 

@@ -24,7 +24,7 @@ mutant DeletionIsVolatile of Controller on GroupDeleted {
 
 /// A node that returns plans with a record that the others have dropped.
 mutant KeepsDeletionsToItself of Controller on DeletionMissed {
-  change `emit Announce(msg: DeletionsKnown(ring, deletions: deletions))` to ``
+  change `addDeletions(known.deletions)` to ``
   caught by samePlans
 }
 

@@ -12,7 +12,7 @@ mutant PlanErrorHalts of Controller on PlanFails {
 
 /// The others never learn that a member cannot plan, so one new ring follows another.
 mutant HidesFailedPlan of Controller on PlanFailsOnOne {
-  change `emit Announce(msg: CanPlan(ring, able: false))` to ``
+  change `canPlan: not planFailed` to `canPlan: true`
   caught by ringStays
 }
 

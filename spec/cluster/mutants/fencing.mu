@@ -50,7 +50,7 @@ mutant ArmsThoughUnfit of Watchdog on WatchdogUnfit {
 
 /// A deadline stays valid although its node was seen on a later ring.
 mutant TrustsOldDeadline of WatchdogWitness on WatchdogDeparts {
-  change `d.seq >= get(report.seen, n) ?? 0` to `true`
+  change `d.seq >= get(seen, n) ?? 0` to `true`
   caught by wasReset
 }
 

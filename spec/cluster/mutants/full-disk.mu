@@ -5,7 +5,7 @@ use cluster/models/full-disk: DiskFills, DiskIsFull
 
 /// A member confirms an edit that it holds only in memory.
 mutant ConfirmsUnstored of Replicator on DiskFills {
-  change `config.checksStorage and isChange` to `false`
+  change `if config.checksStorage { emit CheckStored` to `if false { emit CheckStored`
   caught by acknowledgedIsStored
 }
 

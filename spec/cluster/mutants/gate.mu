@@ -194,7 +194,7 @@ mutant GateForgetsFailedDemotion of GateExaminer on GateRules {
 
 /// A frozen partition moves a resource to a node that the quorate partition does not fence.
 mutant MovesToNewcomer of Controller on FrozenNewcomer {
-  change `emit Announce(msg: NeverQuorate(ring))` to ``
+  change `neverQuorate: isNeverQuorate()` to `neverQuorate: false`
   caught by once
 }
 

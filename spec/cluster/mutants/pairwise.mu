@@ -88,7 +88,7 @@ mutant RetriesWithoutPause of Controller on Pairwise36 {
 
 /// A failure outlasts its `failure-timeout` until the next periodic tick.
 mutant ExpiresOnlyAtTick of Controller on Pairwise63 {
-  change `nextExpiryIn(work)` to `None`
+  change `nextExpiryIn(plan.transition.work)` to `None`
   caught by recovers
 }
 

@@ -13,7 +13,7 @@
 use cluster/messages: Announce, ClusterRequest, Configuration, ringNodesOf
 use cluster/replication/storage: RequestKey, changesConfiguration
 use cluster/revisions: CommitState, Revision, descends, older
-use cluster/versions: commitProtocol
+use cluster/versions: commitProtocol, diskQuorumProtocol
 
 /// From the store at startup, and to it.
 signal CommitStateLoaded(commit: CommitState)
@@ -30,18 +30,13 @@ fn presumedCommitted(revision: Revision): CommitState =
 fn upToDate(states: map<Node, CommitState>): map<Node, CommitState> =
   { n: one for n, one in states where no _, other in states: older(one.revision, other.committed) }
 
-/// Whether a member may have forgotten a later ring that did without the uncommitted revision of `one`. That is no reason to undo a
-/// revision which a later ring is known to have used, unless it lacks a committed one.
-fn mayHaveReplaced(other: CommitState, one: CommitState): bool =
-  other.restored
-    and older(other.revision, one.revision)
-    and (one.usedOn <= one.revision.ring.seq or other.revision != one.committed)
-
 part of Replicator {
   state {
     commitState: CommitState? = None
     /// The members' states when this ring formed.
     commitOffers: map<Node, CommitState> = {}
+    /// The members that have sent `UncommittedInUse`.
+    inUse: set<Node> = {}
     /// This ring has chosen its configuration, and all its members track commits.
     committing: bool = false
     /// The revision that this node has last multicast on this ring, and those that have been delivered.
@@ -67,6 +62,7 @@ part of Replicator {
 
   routine forgetCommitRound() {
     commitOffers := {}
+    inUse := {}
     committing := false
     reportedRevision := None
     storedRevisions := {}
@@ -74,19 +70,30 @@ part of Replicator {
     unsavedRevisions := []
     unsavedRevocations := []
   }
-  /// Earlier releases cannot decode this message, and drop it.
+  /// Earlier releases cannot decode these messages, and drop them.
   routine offerCommitState() {
-    if config.tracksCommits {
-      emit Announce(msg: CommitOffer(ring: synced, commit: ownCommitState()))
+    when config.tracksCommits else "every stored change counts as committed"
+    let own = ownCommitState()
+    if own.revision.epoch > 0
+      and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn {
+      emit Announce(msg: UncommittedInUse(ring: synced))
     }
+    emit Announce(msg: CommitOffer(ring: synced, commit: own))
   }
   fn allTrackCommits(): bool = protocol >= commitProtocol and replicas subset keys(commitOffers)
+
+  /// Whether a member may have forgotten a later ring that did without the uncommitted revision of `holder`. That is no reason to undo
+  /// a change which a later ring is known to have used, unless it lacks a committed one.
+  fn mayHaveReplaced(other: CommitState, holder: Node): bool =
+    other.restored
+      and older(other.revision, commitOffers[holder].revision)
+      and not (holder in inUse and protocol >= diskQuorumProtocol and other.revision == commitOffers[holder].committed)
 
   fn withAbandonedChanges(): set<Node> {
     if not allTrackCommits() { return {} }
     let states = commitOffers - outsiders
     let open = { n: one for n, one in states where forall _, other in states: older(other.committed, one.revision) }
-    let doubtful = { n for n, one in open where exists _, other in upToDate(states): mayHaveReplaced(other, one) }
+    let doubtful = { n for n in keys(open) where exists _, other in upToDate(states): mayHaveReplaced(other, n) }
     return
       doubtful
         + { n for n, one in open where exists _, other in upToDate(states) - doubtful: other.usedOn > one.usedOn }

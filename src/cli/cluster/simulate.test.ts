@@ -43,7 +43,7 @@ test.each([
 test('a known failure that does not exist is refused with the list', async () => {
   expect(await muster(...command, '--known-failure', 'none')).toMatchObject({
     status: 4,
-    stderr: expect.stringContaining('there are forgotten-agent, '),
+    stderr: expect.stringContaining('there are resumed-site, '),
   })
 })
 

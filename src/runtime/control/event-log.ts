@@ -103,7 +103,7 @@ export function createEventLogger(
     ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped', 'ConsentAsked', 'FencingPostponed', 'SwitchOnTimedOut'],
     ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
     ...['CompareParameters', 'CheckSpace', 'CheckStored', 'NoSpace', 'ReadClock', 'ActivationRefused', 'PlansDiffer'],
-    ...['ConfirmationDecided', 'TicketHeldBack', 'RolesDropped', 'PlanFailed', 'AbandonPlan'],
+    ...['ConfirmationDecided', 'TicketHeldBack', 'RolesDropped', 'PlanFailed', 'AbandonPlan', 'VotesCounted'],
     ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved', 'AwaitSave', 'DeliveriesStalled'],
     // The cfg service logs these, or they are for its clients.
     ...['CfgAnswered', 'ShutdownProposed', 'ReloadOrdered', 'KeyChangeOrdered', 'KillOrdered', 'ShutdownOrdered'],

@@ -3,28 +3,28 @@ import { expect, test, vi } from 'vitest'
 import { realFiles } from '../host/files.ts'
 import { failing, replaceCalls, scratchFolder } from '../testing/disk.ts'
 import { sbdRuns } from './agents/sbd.ts'
+import { openRecords } from './records.ts'
 import { sbdNodes } from './sbd-nodes.ts'
-import { promptWriter } from './testing/writer.ts'
+import { emptyMemory, recordsContext } from './testing/records.ts'
 
 test('a list that cannot be updated is removed, so that a restart does not rely on an sbd that has stopped', () => {
   const folder = scratchFolder()
   const [write, log] = [vi.fn(realFiles.write), vi.fn()]
-  const context = {
-    system: { files: realFiles, clock: { soon: vi.fn() } },
-    log,
-    writer: promptWriter({ ...realFiles, write }),
+  const memory = emptyMemory()
+  function start(kept?) {
+    const context = recordsContext({ ...realFiles, write }, kept, log)
+    return sbdNodes(openRecords(folder, context), context, { members: () => [1, 2], setOwn: vi.fn() })
   }
-  const start = () => sbdNodes(folder, context as never, { members: () => [1, 2], setOwn: vi.fn() })
-  const running = start()
+  const running = start(memory)
   const announce = (...ids: number[]) =>
     running.handlerFor('AttributesAre')({ written: new Map(ids.map(id => [id, new Map([['#sbd', {}]])])) })
   announce(1, 2)
   write.mockImplementationOnce(failing('ENOSPC'))
   announce(1)
-  expect(log).toHaveBeenCalledWith('fencing', expect.stringMatching(/cannot update.*ENOSPC/), 'warning')
+  expect(log).toHaveBeenCalledWith('resource', expect.stringMatching(/cannot update.*ENOSPC/), 'warning')
   expect([running.agreed().items, start().agreed().items]).toEqual([[1], []])
-  announce(1)
-  expect(start().agreed().items).toEqual([1])
+  // Without a reset, the successor finds the list in memory, and stores it.
+  expect([start(memory).agreed().items, start().agreed().items]).toEqual([[1], [1]])
 })
 
 const healthy = {

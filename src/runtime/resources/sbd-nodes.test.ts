@@ -2,20 +2,17 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { expect, onTestFinished, test } from 'vitest'
 import { realFiles } from '../host/files.ts'
+import { openRecords } from './records.ts'
 import { sbdNodes } from './sbd-nodes.ts'
-import { promptWriter } from './testing/writer.ts'
+import { recordsContext } from './testing/records.ts'
 
 test('the last announcement of a node outlasts its loss and a restart, until it returns without sbd', () => {
   const folder = mkdtempSync(`${tmpdir()}/muster-sbd-`)
   onTestFinished(() => rmSync(folder, { recursive: true }))
   /** Starts a node, which sees one ring. */
   function knownAfter(members: number[], withSbd: number[], lists: Record<number, string> = {}) {
-    const context = {
-      system: { files: realFiles, clock: { soon: () => {} } },
-      log: () => {},
-      writer: promptWriter(realFiles),
-    }
-    const nodes = sbdNodes(folder, context as never, { members: () => members, setOwn: () => {} })
+    const context = recordsContext(realFiles)
+    const nodes = sbdNodes(openRecords(folder, context), context, { members: () => members, setOwn: () => {} })
     const written = new Map(withSbd.map(id => [id, new Map([['#sbd', {}]])]))
     for (const [id, exact] of Object.entries(lists)) written.get(Number(id))?.set('#sbd-nodes', { exact })
     nodes.handlerFor('AttributesAre')?.({ written } as never)

@@ -62,7 +62,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
     'Announced', tags.ApplyRequest, 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
     'Deliver', tags.RemoteResult, tags.AttributesChanged, 'FallbackBegun', tags.AmendNodes, tags.RosterChanged, 'LeaseExpired', 'Announce',
-    'Proceed', 'PromisesChanged', 'RemoteFound',
+    'Proceed', 'VotesCounted', 'PromisesChanged', 'RemoteFound',
   ],
 }
 

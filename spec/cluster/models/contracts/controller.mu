@@ -65,10 +65,54 @@ model DeployedRules {
   begins settled:
     forall n in members:
       n.idle and size(n.Controller.members) == size(members) and size(n.versions) == 1 and not n.awaitsCommit
+  // These are the replicated variables, which a test compares with their declarations.
   always agreed:
     forall a, b in members:
       a.Controller.phase == Acting and b.Controller.phase == Acting and a.replica.place == b.replica.place
-        implies a.replica == b.replica
+        implies a.Controller.neverQuorate == b.Controller.neverQuorate
+          and a.Controller.memory == b.Controller.memory
+          and a.Controller.refusals == b.Controller.refusals
+          and a.Controller.retriesAfterRefusal == b.Controller.retriesAfterRefusal
+          and a.Controller.deletions == b.Controller.deletions
+          and a.Controller.unableToPlan == b.Controller.unableToPlan
+          and a.Controller.followsFallback == b.Controller.followsFallback
+          and a.Controller.delays == b.Controller.delays
+          and a.Controller.unfencingFailed == b.Controller.unfencingFailed
+          and a.Controller.deadManFailed == b.Controller.deadManFailed
+          and a.Controller.doubted == b.Controller.doubted
+          and a.Controller.routes == b.Controller.routes
+          and a.Controller.exposed == b.Controller.exposed
+          and a.Controller.partial == b.Controller.partial
+          and a.Controller.pausedPromotions == b.Controller.pausedPromotions
+          and a.Controller.replica == b.Controller.replica
+          and a.Controller.attributes == b.Controller.attributes
+          and a.Controller.roles == b.Controller.roles
+          and a.Controller.remotes == b.Controller.remotes
+          and a.Controller.awaitingSatellites == b.Controller.awaitingSatellites
+          and a.Controller.inGracePeriod == b.Controller.inGracePeriod
+          and a.Controller.ring == b.Controller.ring
+          and a.Controller.members == b.Controller.members
+          and a.Controller.ringProtocol == b.Controller.ringProtocol
+          and a.Controller.reports == b.Controller.reports
+          and a.Controller.knowledge == b.Controller.knowledge
+          and a.Controller.awaitingNodes == b.Controller.awaitingNodes
+          and a.Controller.time == b.Controller.time
+          and a.Controller.locks == b.Controller.locks
+          and a.Controller.awaitingTime == b.Controller.awaitingTime
+          and a.Controller.nextExpiry == b.Controller.nextExpiry
+          and a.Controller.postdated == b.Controller.postdated
+          and a.Controller.steps == b.Controller.steps
+          and a.Controller.index == b.Controller.index
+          and a.Controller.due == b.Controller.due
+          and a.Controller.backlog == b.Controller.backlog
+          and a.Controller.aborted == b.Controller.aborted
+          and a.Controller.unabortableSteps == b.Controller.unabortableSteps
+          and a.Controller.restarting == b.Controller.restarting
+          and a.Controller.onlyNotified == b.Controller.onlyNotified
+          and a.Controller.vacant == b.Controller.vacant
+          and a.Controller.doubts == b.Controller.doubts
+          and a.Controller.carried == b.Controller.carried
+          and a.Controller.roleReports == b.Controller.roleReports
 }
 
 /// A pair undergoes one of these: a killed daemon, a power loss, a split, a failing operation and a shutdown.
@@ -223,11 +267,12 @@ model StartsAtQuorumLoss of DeployedAlone {
   expect violated withQuorum
 }
 
-/// A change that was not acknowledged is in force on the survivor's ring. The other node returns before it is committed, and undoes it.
+/// A change that was not acknowledged is in force on the survivor's ring. The other node returns before it is committed, and must not
+/// undo it.
 model UsedChangeUndone of OnAnyDisk {
   world {
     operator AnswerDisk(positive in { true, false }) at members <= 0
   }
   monitors NoRevival
-  expect violated neverRevived
+  expect holds
 }

@@ -1,7 +1,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readdirSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs'
+import { setTimeout } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
+import { failing } from '../../testing/disk.ts'
+import { emptyMemory } from '../testing/records.ts'
 import { openInFlight } from './in-flight.ts'
 import { agent, bench, operation } from './testing/operations.ts'
 
@@ -37,10 +40,33 @@ test('an orphan is killed at its timeout, and another process with its pid is no
   writeFileSync(`${folder}/torn`, '{')
   const { orphans, record } = openInFlight(folder, expect.unreachable)
   expect([orphans, readdirSync(folder)]).toEqual([[], []])
-  record(child.pid as number, 'web', 'start', 0)
+  record('/bin/sleep', 'web', 'start', 0).spawned(child.pid)
   await expect.poll(() => isRecorded(folder), patience).toBe(true)
   expect(openInFlight(folder, expect.unreachable).orphans).toMatchObject([{ resource: 'web', left: 0 }])
   expect(await once(child, 'exit')).toEqual([null, 'SIGKILL'])
+})
+
+test('an action whose process was never recorded counts as running while such a process is, even after its timeout', async () => {
+  const memory = emptyMemory()
+  const { folder } = bench()
+  const program = `${folder}/agent`
+  openInFlight(folder, expect.unreachable, memory).record(program, 'web', 'promote', 0)
+  const child = spawn('sh', ['-c', 'read line', program], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] })
+  const [orphan] = openInFlight(folder, expect.unreachable, memory).orphans
+  expect(await Promise.race([orphan.gone, setTimeout(300, 'running')])).toBe('running')
+  child.stdin.end('\n')
+  expect(await once(child, 'exit')).toEqual([0, null])
+  await expect.poll(() => memory.names(), patience).toEqual([])
+})
+
+test('without its record a start fails before its agent runs, and a stop still runs', async () => {
+  const { folder, script } = bench()
+  script(agent, `touch ${folder}/$1`)
+  const memory = { ...emptyMemory(), write: failing('ENOSPC') }
+  const { executor } = bench({ inFlight: `${folder}/in-flight`, ocfRoots: [folder], memory })
+  expect(await executor.run(operation('start'))).toMatchObject({ status: 4, code: 1 })
+  expect(await executor.run(operation('stop'))).toMatchObject({ status: 0, code: 0 })
+  expect(['start', 'stop'].map(task => existsSync(`${folder}/${task}`))).toEqual([false, true])
 })
 
 test('fencing does not wait for a monitor of its device', async () => {

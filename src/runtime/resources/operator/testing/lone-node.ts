@@ -40,6 +40,7 @@ const machines = [
   'Attributes',
   'FenceScheduler',
   'FenceHistory',
+  'Inheritance',
   'Controller',
   'Executor',
 ]
