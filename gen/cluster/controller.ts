@@ -88,6 +88,7 @@ import {
   longestTicketWait,
 } from '../cluster/controller/overdue-plans.ts'
 import { type DigestedStep, digestOfPlan, renewalDelay } from '../cluster/controller/plan-digests.ts'
+import { type Standing, StandingShape } from '../cluster/controller/sightings.ts'
 import { deletionsBetween, stillDeleted, unfinished, withDeletions, withLaterSuccessors } from '../cluster/deletions.ts'
 import { hasFailureAt, withFailuresRedated } from '../cluster/failure-dates.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
@@ -741,6 +742,8 @@ export interface ControllerState {
   readonly asOf: SortedMap<NodeId, number>
   /** Local. `StateMayBeOutdated` has come, so `seen` may lack the last rings of the previous daemon. */
   readonly mayBeOutdated: boolean
+  /** Local. Whether other nodes would have to fence this one before they start anything without it. */
+  readonly standing: Standing
   /** Local. The members that have been with this node on every ring since it last recorded a newcomer. */
   readonly companions: SortedSet<NodeId>
   /** Local. The sequence number of that ring, until the record is saved. */
@@ -938,6 +941,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     waits: false,
     asOf: emptyMap<NodeId, number>(),
     mayBeOutdated: false,
+    standing: 'Unrecognised',
     companions: emptySet<NodeId>(),
     unsavedSighting: null,
     quorumAwaitsSave: false,
@@ -1016,6 +1020,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     waits: state.waits,
     asOf: state.asOf,
     mayBeOutdated: state.mayBeOutdated,
+    standing: state.standing,
     companions: state.companions,
     unsavedSighting: state.unsavedSighting,
     quorumAwaitsSave: state.quorumAwaitsSave,
@@ -1300,14 +1305,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(348, alter(state.replica, { cluster }))
+  state.replica = x.wrote(350, alter(state.replica, { cluster }))
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   reportDroppedRoles(x, protocol)
-  state.ringProtocol = x.wrote(349, protocol)
+  state.ringProtocol = x.wrote(351, protocol)
 }
 
 /**
@@ -1318,15 +1323,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(350, emptySet<NodeId>())
+  state.members = x.wrote(352, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(351, installed)
-  state.members = x.wrote(352, all)
+  state.ring = x.wrote(353, installed)
+  state.members = x.wrote(354, all)
 }
 
 /**
@@ -1342,7 +1347,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(353, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(355, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1355,9 +1360,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(354, now !== state.quorate)) return x.refuse(354) // the value is unchanged
-  state.quorate = x.wrote(355, now)
-  if (x.asked(356, has(keysOf(state.reports), self))) {
+  if (!x.asked(356, now !== state.quorate)) return x.refuse(356) // the value is unchanged
+  state.quorate = x.wrote(357, now)
+  if (x.asked(358, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1367,9 +1372,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    357,
+    359,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
-  )) return x.refuse(357)
+  )) return x.refuse(359)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1377,11 +1382,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(358, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(358)
-  state.unsavedSighting = x.wrote(359, null)
-  if (x.asked(360, state.reportAwaitsSave)) {
+  if (!x.asked(360, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(360)
+  state.unsavedSighting = x.wrote(361, null)
+  if (x.asked(362, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(361, state.quorumAwaitsSave)) {
+  } else if (x.asked(363, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1389,8 +1394,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(362, !established)) {
-    state.seen = x.wrote(363, emptyMap<NodeId, number>())
+  if (x.asked(364, !established)) {
+    state.seen = x.wrote(365, emptyMap<NodeId, number>())
   }
 }
 
@@ -1401,11 +1406,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    364,
+    366,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    365,
+    367,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1413,7 +1418,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(366, true)
+  state.mayBeOutdated = x.wrote(368, true)
 }
 
 /**
@@ -1424,50 +1429,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(367, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(369, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(368, same(theirs2, state.ring))) {
+      if (x.asked(370, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(369, has(keysOf(state.reports), from2))) {
+      if (x.asked(371, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(370, has(keysOf(state.reports), from2))) {
+      if (x.asked(372, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(371, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(373, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(372, same(theirs3, state.ring))) {
+      if (x.asked(374, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(373, same(theirs4, state.ring))) {
-        if (x.asked(374, fencer === self)) {
+      if (x.asked(375, same(theirs4, state.ring))) {
+        if (x.asked(376, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1475,7 +1480,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(375, has(keysOf(state.reports), from2))) {
+      if (x.asked(377, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1503,27 +1508,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(376, done2)) {
+      if (x.asked(378, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(377, holdsUpDeadMan(x, node2))) {
+      if (x.asked(379, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(378, done3)) {
+      if (x.asked(380, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(379, !state.unfencingFailed)) {
+      if (x.asked(381, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1535,7 +1540,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(380, has(keysOf(state.reports), from2))) {
+      if (x.asked(382, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1543,15 +1548,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(381, same(theirs, state.ring))) {
+      if (x.asked(383, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(382, same(theirs2, state.ring))) {
-        if (x.asked(383, fencer === self)) {
+      if (x.asked(384, same(theirs2, state.ring))) {
+        if (x.asked(385, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1559,7 +1564,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(384, has(keysOf(state.reports), from2))) {
+      if (x.asked(386, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1571,14 +1576,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(385, same(theirs3, state.ring))) {
+      if (x.asked(387, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(386, same(theirs4, state.ring))) {
+      if (x.asked(388, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1589,7 +1594,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(387, same(theirs5, state.ring))) {
+      if (x.asked(389, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1616,14 +1621,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(388, probes)
-  state.survived = x.wrote(389, sameBoot)
+  state.inherited = x.wrote(390, probes)
+  state.survived = x.wrote(391, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(390, true)
+  state.resetUnproven = x.wrote(392, true)
   doubtOwnRoles(x)
 }
 
@@ -1635,12 +1640,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    391,
+    393,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(391)
-  state.own = x.wrote(392, afterResult(x, state.own, job, ending))
+  )) return x.refuse(393)
+  state.own = x.wrote(394, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1650,32 +1655,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(393, done2 && action !== 'on')) {
-    state.fenced = x.wrote(394, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(395, done2 && action !== 'on')) {
+    state.fenced = x.wrote(396, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(395, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(397, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(396, has(state.rebooting, node) && has(state.members, node))) return x.refuse(396)
+  if (!x.asked(398, has(state.rebooting, node) && has(state.members, node))) return x.refuse(398)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(397, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(399, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(398, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(400, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1697,7 +1702,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(399, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(401, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1708,7 +1713,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(400, !has(online(x), node2))) {
+      if (x.asked(402, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1720,14 +1725,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(401, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(403, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(402, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(404, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1747,7 +1752,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(403, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(405, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1756,11 +1761,11 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
 function onTicketsChanged(x: ControllerWork, { tickets, timed }: TicketsChanged): void {
   const { state } = x
   noteGrants(x, timed)
-  if (x.asked(404, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(406, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(405, state.phase === 'Acting')) {
+  if (x.asked(407, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1768,11 +1773,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed }: TicketsChanged)
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(406, !same(written, state.attributes))) return x.refuse(406) // nothing has changed
+  if (!x.asked(408, !same(written, state.attributes))) return x.refuse(408) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(407, written)
+  state.attributes = x.wrote(409, written)
   // the first transition on this ring will use them
-  if (!x.asked(408, state.phase === 'Acting')) return x.refuse(408)
+  if (!x.asked(410, state.phase === 'Acting')) return x.refuse(410)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1811,7 +1816,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(409, true)
+  state.held = x.wrote(411, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1822,15 +1827,15 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(410, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(410)
+  if (!x.asked(412, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(412)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:86:13')
-  if (x.asked(411, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(413, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:91:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      412,
+      414,
       hostOf(
         valueAt(
           state.steps,
@@ -1843,7 +1848,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(413, true)
+  state.held = x.wrote(415, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1866,12 +1871,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(414, state.held || !same(without2, state.unheard))) return x.refuse(414)
-  if (x.asked(415, !same(without2, state.unheard))) {
+  if (!x.asked(416, state.held || !same(without2, state.unheard))) return x.refuse(416)
+  if (x.asked(417, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(416, false)
-  state.unheard = x.wrote(417, without2)
+  state.held = x.wrote(418, false)
+  state.unheard = x.wrote(419, without2)
   afterEvent(x)
 }
 
@@ -1879,7 +1884,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(418, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(418)
+  if (!x.asked(420, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(420)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1892,7 +1897,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(419, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(421, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1905,7 +1910,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(420, id === shutdownBarrierId)) return x.refuse(420) // the answer is for the runtime
+  if (!x.asked(422, id === shutdownBarrierId)) return x.refuse(422) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1913,7 +1918,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(421, state.phase === 'Acting')) {
+  if (x.asked(423, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1922,12 +1927,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(422, state.phase === 'Acting' && self === senior(x))) return x.refuse(422)
+  if (!x.asked(424, state.phase === 'Acting' && self === senior(x))) return x.refuse(424)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    423,
+    425,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1936,15 +1941,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(424, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(426, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    425,
+    427,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(425)
+  )) return x.refuse(427)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1977,23 +1982,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(426, sendsTicks(x))) return x.refuse(426) // another member keeps the time
+  if (!x.asked(428, sendsTicks(x))) return x.refuse(428) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(427, state.phase === 'Acting')) return x.refuse(427) // a new ring gets a transition anyway
+  if (!x.asked(429, state.phase === 'Acting')) return x.refuse(429) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(428, size(instances) !== 0)) return x.refuse(428) // nothing was left active
+  if (!x.asked(430, size(instances) !== 0)) return x.refuse(430) // nothing was left active
   state.roles = x.wrote(
-    429,
+    431,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2001,7 +2006,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(430, state.dissenter !== null)) {
+  if (x.asked(432, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2010,10 +2015,10 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(431, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(431)
-  state.delayedPlan = x.wrote(432, 'PatientPlan')
+  if (!x.asked(433, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(433)
+  state.delayedPlan = x.wrote(434, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(433, usesTickets || afterHalt)) {
+  if (x.asked(435, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2022,9 +2027,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(434, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(436, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(435, usesTickets)) {
+  } else if (x.asked(437, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2032,17 +2037,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(436, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(437, null)
+  if (x.asked(438, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(439, null)
   }
-  state.delayedPlan = x.wrote(438, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(440, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(439, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(441, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2060,14 +2065,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(440, 'HungPlan')
+  state.abandonedFor = x.wrote(442, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(441, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(443, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:102:54'))
   }
 }
@@ -2661,7 +2666,7 @@ function mergeSightings(x: ControllerWork): void {
         n3,
         max(
           new List<number>(state.reports.values.map(r2 => get(r2.seen, n3) ?? 0)),
-          'spec/cluster/controller/sightings.mu:96:18',
+          'spec/cluster/controller/sightings.mu:101:18',
         ),
       ),
     )
@@ -2673,25 +2678,42 @@ function mergeSightings(x: ControllerWork): void {
         max(
           append(
             new List<number>(absencesOf(x, n3).items.map(a => a.seq)),
-            valueAt(state.seen, n3, 'spec/cluster/controller/sightings.mu:97:61'),
+            valueAt(state.seen, n3, 'spec/cluster/controller/sightings.mu:102:61'),
           ),
-          'spec/cluster/controller/sightings.mu:97:18',
+          'spec/cluster/controller/sightings.mu:102:18',
         ),
       ),
     )
   }
 }
 
+/** Runs after each event. (spec/cluster/controller/sightings.mu) */
+function reviewStanding(x: ControllerWork): void {
+  const { config, state } = x
+  if (!x.asked(67, config.awaitsSaves && state.standing !== 'Recognised')) return // it cannot change
+  const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
+  state.standing = x.wrote(
+    68,
+    !quorum(x)
+      ? 'Unrecognised'
+      : absent.values.every(
+          h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/sightings.mu:119:46'))
+        )
+          ? 'Recognised'
+          : 'WhileQuorate',
+  )
+}
+
 /** spec/cluster/controller/inherited.mu */
 function outdateInherited(x: ControllerWork, changed: SortedSet<string>): void {
   const { state } = x
-  state.inherited = x.wrote(67, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.inherited = x.wrote(69, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
 }
 
 /** spec/cluster/controller/inherited.mu */
 function forgetInherited(x: ControllerWork, job: Job): void {
   const { state } = x
-  state.inherited = x.wrote(68, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
+  state.inherited = x.wrote(70, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
 }
 
 /**
@@ -2701,7 +2723,7 @@ function forgetInherited(x: ControllerWork, job: Job): void {
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(69, changed || !isConfigured(job, state.replica.cluster.cib))) {
+    if (x.asked(71, changed || !isConfigured(job, state.replica.cluster.cib))) {
       execute(x, job, null, -1)
       outdateOwn(x, setOf<string>([job.name]))
     }
@@ -2714,13 +2736,13 @@ function probeInherited(x: ControllerWork): void {
  */
 function reportSurvival(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(70, state.survived && tracksSurvivors(x))) {
+  if (x.asked(72, state.survived && tracksSurvivors(x))) {
     markOwnSurvivor(x)
   }
-  state.survived = x.wrote(71, false)
-  if (x.asked(72, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+  state.survived = x.wrote(73, false)
+  if (x.asked(74, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
     markOwnProbeFirst(x, false)
-    state.resetUnproven = x.wrote(73, false)
+    state.resetUnproven = x.wrote(75, false)
   }
 }
 
@@ -2729,8 +2751,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(74, host === place(x))) {
-    state.own = x.wrote(75, withFailuresCleared(state.own, name2))
+  if (x.asked(76, host === place(x))) {
+    state.own = x.wrote(77, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -2739,8 +2761,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(76, host === place(x))) {
-    state.own = x.wrote(77, withoutHistory(state.own, name2))
+  if (x.asked(78, host === place(x))) {
+    state.own = x.wrote(79, withoutHistory(state.own, name2))
   }
 }
 
@@ -2750,12 +2772,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(78, has(nodes, self))) {
-    state.own = x.wrote(79, afterCleanup(state.own, cleanup, names))
+  if (x.asked(80, has(nodes, self))) {
+    state.own = x.wrote(81, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(80, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(82, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2769,8 +2791,8 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(81, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(82, withStoppedInDoubt(state.own, names))
+  if (!x.asked(83, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(84, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2782,7 +2804,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function execute(x: ControllerWork, job: Job, route: Route | null, action: number): void {
   const { state } = x
-  state.own = x.wrote(83, withPending(x, state.own, job, route))
+  state.own = x.wrote(85, withPending(x, state.own, job, route))
   forgetInherited(x, job)
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
@@ -2792,8 +2814,8 @@ function cancelMonitor(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   setHostHistory(x, h, withoutMonitor(hostHistory(x, h), job))
   commandSatellite(x, h, CancelJob$({ kind: 'CancelJob', job }))
-  if (!x.asked(84, h === place(x))) return // another node cancels it
-  state.own = x.wrote(85, withoutMonitor(state.own, job))
+  if (!x.asked(86, h === place(x))) return // another node cancels it
+  state.own = x.wrote(87, withoutMonitor(state.own, job))
   x.emit(CancelRecurring$({ kind: 'CancelRecurring', job }))
 }
 
@@ -2802,8 +2824,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(86, h === place(x))) {
-    state.own = x.wrote(87, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(88, h === place(x))) {
+    state.own = x.wrote(89, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
@@ -2811,8 +2833,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
 function markShutdown(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
-  if (x.asked(88, h === place(x))) {
-    state.own = x.wrote(89, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  if (x.asked(90, h === place(x))) {
+    state.own = x.wrote(91, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   }
 }
 
@@ -2822,19 +2844,19 @@ function markShutdown(x: ControllerWork, h: number): void {
  */
 function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  state.own = x.wrote(90, withOutdatedParameters(state.own, names))
+  state.own = x.wrote(92, withOutdatedParameters(state.own, names))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnSurvivor(x: ControllerWork): void {
   const { state } = x
-  state.own = x.wrote(91, asSurvivor(state.own))
+  state.own = x.wrote(93, asSurvivor(state.own))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
   const { state } = x
-  state.own = x.wrote(92, withProbeFirst(state.own, isDue))
+  state.own = x.wrote(94, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2845,7 +2867,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(93, has(keysOf(state.reports), from2))) {
+    if (x.asked(95, has(keysOf(state.reports), from2))) {
       amendHistory(x, from2, job, ending)
     }
   } else {
@@ -2861,21 +2883,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(94, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(96, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:36:53')))
     }
-    if (x.asked(95, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(97, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(96, from2 === self)) {
+      if (x.asked(98, from2 === self)) {
         outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(97, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(99, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(98, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(100, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
-    if (x.asked(99, size(mine) !== 0)) {
+    if (x.asked(101, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h), state.ringProtocol))
     }
   }
@@ -2888,13 +2910,13 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
   state.delays = x.wrote(
-    100,
+    102,
     planned !== null
       ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
       : emptyMap<number, number>(),
   )
   state.barred = x.wrote(
-    101,
+    103,
     given(
       place(x),
       it =>
@@ -2911,10 +2933,10 @@ function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(102, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(103, requests)
-  if (x.asked(104, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(105, false)
+  if (!x.asked(104, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(105, requests)
+  if (x.asked(106, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(107, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -2956,13 +2978,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(106, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(107, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(108, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(109, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:96:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:99:30')))
-  if (x.asked(108, !alive)) {
+  if (x.asked(110, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -2972,12 +2994,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(109, alive || size(over) === 0)) {
+  if (x.asked(111, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(110, node === self)) {
+  if (x.asked(112, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -2988,7 +3010,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    111,
+    113,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:121:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -3003,7 +3025,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(112, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(114, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3012,7 +3034,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(113, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(115, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3026,41 +3048,41 @@ function reportFenced(x: ControllerWork): void {
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(114, emptySet<NodeId>())
+  state.fenced = x.wrote(116, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(115, true)
+  state.deadManFailed = x.wrote(117, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(116, true)
+  state.unfencingFailed = x.wrote(118, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(117, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(119, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(118, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(120, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(119, emptySet<string>())
+  state.doubted = x.wrote(121, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(120, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(122, union(state.doubted, known.doubted))
   }
 }
 
@@ -3068,16 +3090,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(121, plan.doubted)
-  state.exposed = x.wrote(122, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(123, routesOf(state.steps, work))
+  state.doubted = x.wrote(123, plan.doubted)
+  state.exposed = x.wrote(124, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(125, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(124, size(state.doubted) !== 0)
-  state.routes = x.wrote(125, emptyMap<number, Route>())
+  state.exposed = x.wrote(126, size(state.doubted) !== 0)
+  state.routes = x.wrote(127, emptyMap<number, Route>())
 }
 
 /**
@@ -3111,17 +3133,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(126, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(128, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    127,
+    129,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(128, !state.stale)) {
-    state.doubted = x.wrote(129, without(state.doubted, names))
+  if (x.asked(130, !state.stale)) {
+    state.doubted = x.wrote(131, without(state.doubted, names))
   }
 }
 
@@ -3131,9 +3153,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(130, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(132, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    131,
+    133,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3147,14 +3169,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      132,
+      134,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(133, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(135, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(134, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(136, put(state.vacant, ticket, result))
     }
-    if (x.asked(135, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(137, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3164,7 +3186,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    136,
+    138,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3172,7 +3194,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(137, node === self)) {
+  if (x.asked(139, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3180,7 +3202,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(138, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(140, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3206,10 +3228,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(139, !state.quorate)) {
+  if (x.asked(141, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(140, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(142, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3252,7 +3274,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      141,
+      143,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:126:58').name),
     )) {
@@ -3272,7 +3294,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:128:9',
         ),
       })
-    } else if (x.asked(142, has(keysOf(state.reports), n))) {
+    } else if (x.asked(144, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -3287,7 +3309,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(143, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(145, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
@@ -3314,13 +3336,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(144, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(146, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    145,
+    147,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(146, true)
+  state.held = x.wrote(148, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3346,11 +3368,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the cluster has no satellites
-  if (!x.asked(147, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
+  if (!x.asked(149, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    148,
+    150,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
@@ -3371,10 +3393,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(149, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(150, true)
+  if (!x.asked(151, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(152, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(151, self === min(state.members, 'spec/cluster/controller/satellites.mu:61:16'))) {
+  if (x.asked(153, self === min(state.members, 'spec/cluster/controller/satellites.mu:61:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3382,7 +3404,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(152, has(state.remotes, host))) {
+  if (x.asked(154, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:66:54'),
@@ -3399,13 +3421,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(153, node === self)) {
+    if (x.asked(155, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(154, node === self)) return // another node shuts down
+    if (!x.asked(156, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
@@ -3416,8 +3438,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(155, state.exposed)) {
-    if (!x.asked(156, h === place(x))) return // another node leaves
+  if (x.asked(157, state.exposed)) {
+    if (!x.asked(158, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3428,8 +3450,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(157, h === place(x))) return // another node leaves
-  state.released = x.wrote(158, true)
+  if (!x.asked(159, h === place(x))) return // another node leaves
+  state.released = x.wrote(160, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3443,8 +3465,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:54:19').carryover
-  state.time = x.wrote(159, adopted.time)
-  state.locks = x.wrote(160, adopted.locks)
+  state.time = x.wrote(161, adopted.time)
+  state.locks = x.wrote(162, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3453,15 +3475,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(161, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(162, calendarOf(cib) !== null)
+  if (!x.asked(163, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(164, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(163, self === senior(x))) {
+  if (x.asked(165, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3473,11 +3495,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(164, now)
-  state.awaitingTime = x.wrote(165, false)
-  state.locks = x.wrote(166, datedAt(state.locks, now.utc))
+  state.time = x.wrote(166, now)
+  state.awaitingTime = x.wrote(167, false)
+  state.locks = x.wrote(168, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(167, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(169, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3486,7 +3508,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    168,
+    170,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3500,31 +3522,31 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(169, plan.locks)
-  if (x.asked(170, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(171, plan.locks)
+  if (x.asked(172, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(171, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(173, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(172, null)
+  state.nextExpiry = x.wrote(174, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(173, keepsTime(x, node))) {
+  if (x.asked(175, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
   // the result has kept its date
-  if (!x.asked(174, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  if (!x.asked(176, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:141:31'))
   state.postdated = x.wrote(
-    175,
+    177,
     put(
       state.postdated,
       node,
@@ -3549,10 +3571,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:150:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(176, corrected < date)) {
+      if (x.asked(178, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          177,
+          179,
           put(
             state.postdated,
             node,
@@ -3571,23 +3593,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(178, has(state.locks, name2))) {
-    state.locks = x.wrote(179, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(180, has(state.locks, name2))) {
+    state.locks = x.wrote(181, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(180, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(181, dropKeys(state.locks, names))
+  if (!x.asked(182, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(183, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(182, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(184, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3606,11 +3628,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(183, true)
+      state.partial = x.wrote(185, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        184,
+        186,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:24:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3631,10 +3653,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(185, false)
+  state.partial = x.wrote(187, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(186, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(188, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3645,7 +3667,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    187,
+    189,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -3658,7 +3680,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    188,
+    190,
     put(
       state.pausedPromotions,
       name2,
@@ -3670,7 +3692,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(189, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(191, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3707,8 +3729,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(190, isGated)) {
-    state.memory = x.wrote(191, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(192, isGated)) {
+    state.memory = x.wrote(193, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3717,7 +3739,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(192, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(194, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3736,7 +3758,7 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(193, append(state.refusals, action))
+  state.refusals = x.wrote(195, append(state.refusals, action))
   replaceSteps(
     x,
     dropKeys(
@@ -3758,23 +3780,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    194,
+    196,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:86:44') : 0,
   )
-  state.refusals = x.wrote(195, List.of<RefusedAction>())
+  state.refusals = x.wrote(197, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(196, now)
+  state.memory = x.wrote(198, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    197,
+    199,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3788,20 +3810,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(198, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(200, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(199, nodes)
+  state.neverQuorate = x.wrote(201, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(200, true)
-  state.neverQuorate = x.wrote(201, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(202, true)
+  state.neverQuorate = x.wrote(203, emptySet<NodeId>())
 }
 
 /**
@@ -3811,7 +3833,7 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(202, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(204, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:107:20'),
@@ -3823,15 +3845,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(203, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(205, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    204,
+    206,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(205, target !== node)) {
-    state.roles = x.wrote(206, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(207, target !== node)) {
+    state.roles = x.wrote(208, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3841,14 +3863,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:43:13')
   // the result changes no role
   if (!x.asked(
-    207,
+    209,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:44:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    208,
+    210,
     setRecord(
       state.roles,
       node,
@@ -3867,10 +3889,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(209, history.class !== 'stonith')) {
+      if (x.asked(211, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          210,
+          212,
           setRecord(
             state.roles,
             n,
@@ -3891,25 +3913,25 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(211, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(213, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(212, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(214, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(213, true)
+  state.mayHaveForgotten = x.wrote(215, true)
 }
 
 /** spec/cluster/controller/roles.mu */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(214, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(216, state.ringProtocol >= rolesProtocol)) {
     const reported = mapValues(state.knowledge, known => known.roles)
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
@@ -3932,16 +3954,16 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(215, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(217, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(216, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(218, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    217,
+    219,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(218, false)
+    state.mayHaveForgotten = x.wrote(220, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -3950,14 +3972,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(219, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(221, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(220, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(221, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(222, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(223, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3977,18 +3999,18 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  if (x.asked(222, state.ringProtocol >= successorsProtocol)) {
-    state.deletions = x.wrote(223, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  if (x.asked(224, state.ringProtocol >= successorsProtocol)) {
+    state.deletions = x.wrote(225, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
   }
-  state.deletions = x.wrote(224, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(226, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(225, size(known) !== 0)) {
-    state.deletions = x.wrote(226, union(state.deletions, known))
+  if (x.asked(227, size(known) !== 0)) {
+    state.deletions = x.wrote(228, union(state.deletions, known))
   }
 }
 
@@ -3998,19 +4020,19 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(227, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(229, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.ringProtocol >= deletionProtocol ? state.deletions : emptySet<Deletion>())
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(228, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(230, size(state.deletions) !== 0)) return // no deletion is in progress
   let unprobed: SortedSet<string> = emptySet<string>()
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(229, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(231, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4021,12 +4043,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(230, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(232, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(231, isFallback)) {
+  if (x.asked(233, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4035,7 +4057,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    232,
+    234,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4048,10 +4070,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(233, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(234, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(235, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(236, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      235,
+      237,
       put(
         state.expectedDigests,
         from2,
@@ -4059,7 +4081,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(236, from2)
+    state.dissenter = x.wrote(238, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:47:7'))
@@ -4069,15 +4091,15 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(237, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(238, false)
+  if (x.asked(239, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(240, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(239, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(241, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(240, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(241, true)
+  if (x.asked(242, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(243, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4086,15 +4108,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(242, true)
+    state.planFailed = x.wrote(244, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(243, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(245, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(244, false)
-    if (x.asked(245, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(246, false)
+    if (x.asked(247, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4104,23 +4126,23 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(246, isFallback)
+  state.followsFallback = x.wrote(248, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(247, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(249, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    248,
+    250,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(249, state.phase === 'Acting')) {
+  if (x.asked(251, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4133,7 +4155,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(250, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(252, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4149,14 +4171,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(251, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(252, 'UrgentPlan')
-  state.abandonedFor = x.wrote(253, reason)
-  if (x.asked(254, !has(state.armed, urgency))) {
+  if (!x.asked(253, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(254, 'UrgentPlan')
+  state.abandonedFor = x.wrote(255, reason)
+  if (x.asked(256, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:77:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:78:5'))
-  if (x.asked(255, !has(state.armed, ticketWait))) {
+  if (x.asked(257, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4164,7 +4186,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(256, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(258, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4172,7 +4194,7 @@ function abandonUrgentPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(257, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(259, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
@@ -4187,10 +4209,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    258,
+    260,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(259, 'LostTicket')
+  state.abandonedFor = x.wrote(261, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4198,7 +4220,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    260,
+    262,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4211,10 +4233,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(261, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(262, null)
+  if (x.asked(263, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(264, null)
   }
-  if (x.asked(263, state.planFailed)) {
+  if (x.asked(265, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4228,29 +4250,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(264, true)
-  state.onlyNotified = x.wrote(265, false)
-  state.restarting = x.wrote(266, emptySet<number>())
+  state.stale = x.wrote(266, true)
+  state.onlyNotified = x.wrote(267, false)
+  state.restarting = x.wrote(268, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(267, completing)
+  state.restarting = x.wrote(269, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(268, union(state.lasting, ids))
+  state.lasting = x.wrote(270, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(269, now)
-  state.index = x.wrote(270, indexOf(state.steps))
+  state.steps = x.wrote(271, now)
+  state.index = x.wrote(272, indexOf(state.steps))
 }
 
 /**
@@ -4262,17 +4284,18 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    271,
+    273,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
   resumePlans(x)
-  if (x.asked(272, state.nextExpiry !== null && idle(x))) {
+  reviewStanding(x)
+  if (x.asked(274, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(273, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(275, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4282,7 +4305,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(274, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(276, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
@@ -4294,44 +4317,44 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(275, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(277, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(276, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(277, state.stale)) {
+  if (!x.asked(278, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(279, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(278, !state.held)) return // satellites have yet to report
-  if (!x.asked(279, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(280, state.stale && !underWay(x))) {
+  if (!x.asked(280, !state.held)) return // satellites have yet to report
+  if (!x.asked(281, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(282, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(281, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(283, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(282, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:116:5')
+  for (let turn = 0; x.asked(284, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:117:5')
     computeTransition(x)
   }
-  if (x.asked(283, state.stale)) {
-    state.due = x.wrote(284, emptySet<number>())
-    state.backlog = x.wrote(285, emptyMap<number, List<number>>())
+  if (x.asked(285, state.stale)) {
+    state.due = x.wrote(286, emptySet<number>())
+    state.backlog = x.wrote(287, emptyMap<number, List<number>>())
   }
-  if (!x.asked(286, !state.stale)) return // actions are in flight
+  if (!x.asked(288, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(287, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:124:5')
+  for (let turn2 = 0; x.asked(289, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:125:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(288, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(290, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(289, size(absent) >= size(state.members))) {
+    if (x.asked(291, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4341,7 +4364,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:133:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:134:39')),
         ] as const
       ),
     ),
@@ -4359,13 +4382,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(290, emptySet<number>())
+  state.due = x.wrote(292, emptySet<number>())
   if (x.asked(
-    291,
+    293,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:149:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:150:71').begun
       ),
   )) {
     return next
@@ -4376,11 +4399,11 @@ function takeReady(x: ControllerWork): List<number> {
 /** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:160:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(292, isFull(x, h))) {
-        state.backlog = x.wrote(293, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(294, isFull(x, h))) {
+        state.backlog = x.wrote(295, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4394,25 +4417,25 @@ function admit(x: ControllerWork, id: number): void {
 /** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:167:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:54'))
-  for (let turn = 0; x.asked(294, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:168:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:169:54'))
+  for (let turn = 0; x.asked(296, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:169:5')
     if (x.asked(
-      295,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:10')) &&
+      297,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:41'),
-          'spec/cluster/controller/transition.mu:170:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:41'),
+          'spec/cluster/controller/transition.mu:171:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    296,
+    298,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4424,21 +4447,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      297,
+      299,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(298, false)
+      state.onlyNotified = x.wrote(300, false)
     }
-    state.due = x.wrote(299, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(301, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      300,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:183:39')),
+      302,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:39')),
     )
-    state.steps = x.wrote(301, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(303, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4447,8 +4470,8 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(302, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:197:5')
+  for (let turn = 0; x.asked(304, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:198:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -4468,7 +4491,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:209:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:210:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -4482,12 +4505,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(303, planned === null)) {
+  if (x.asked(305, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(304, planned !== null)) return // a member cannot plan
+  if (!x.asked(306, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(305, planned.begins)) {
+    if (x.asked(307, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4507,14 +4530,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(306, emptySet<number>())
-  state.stale = x.wrote(307, false)
-  state.restarting = x.wrote(308, emptySet<number>())
+  state.lasting = x.wrote(308, emptySet<number>())
+  state.stale = x.wrote(309, false)
+  state.restarting = x.wrote(310, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(309, planned)
-  state.index = x.wrote(310, indexOf(state.steps))
-  state.due = x.wrote(311, keysOf(state.steps))
-  state.backlog = x.wrote(312, emptyMap<number, List<number>>())
+  state.steps = x.wrote(311, planned)
+  state.index = x.wrote(312, indexOf(state.steps))
+  state.due = x.wrote(313, keysOf(state.steps))
+  state.backlog = x.wrote(314, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4523,14 +4546,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(313, unabortable(state.steps, work))
+  state.lasting = x.wrote(315, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(314, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(316, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(315, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(317, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4549,24 +4572,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(316, admitted)) return // the gate has refused it
+  if (!x.asked(318, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:290:45').action
-  if (x.asked(317, job.task === taskStart)) {
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
+  if (x.asked(319, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(318, has(state.remotes, h))) {
+  if (x.asked(320, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(319, route !== null)) {
+  if (x.asked(321, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(320, h === place(x))) {
+  if (x.asked(322, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4578,28 +4601,28 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:305:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:306:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:307:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:308:59'))
         : false,
   )
-  if (x.asked(321, hostOf(step) === null || unreachable)) {
+  if (x.asked(323, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(322, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(324, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      323,
+      325,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:314:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:315:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(324, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(326, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4619,9 +4642,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(325, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(327, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(326, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(328, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4642,12 +4665,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(327, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(329, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(328, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(330, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4663,34 +4686,34 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
 /** spec/cluster/older-protocols/status-reports.mu */
 function sendSeparateMessages(x: ControllerWork, mine: MemberStatus, known: Knowledge): void {
   const { state } = x
-  if (x.asked(329, size(known.doubted) !== 0)) {
+  if (x.asked(331, size(known.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: known.doubted }),
     }))
   }
-  if (x.asked(330, !same(known.carryover, noKnowledge.carryover))) {
+  if (x.asked(332, !same(known.carryover, noKnowledge.carryover))) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CarriedOver$({ kind: 'CarriedOver', ring: state.ring, carryover: known.carryover }),
     }))
   }
-  if (x.asked(331, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
+  if (x.asked(333, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
   }
-  if (x.asked(332, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(334, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: RolesKnown$({ kind: 'RolesKnown', ring: state.ring, report: known.roles }),
     }))
   }
-  if (x.asked(333, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
+  if (x.asked(335, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: known.deletions }),
     }))
   }
-  if (x.asked(334, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(336, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
   x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
@@ -4702,42 +4725,42 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(335, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(337, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, separateKnowledge(x, from2))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(336, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(337, union(state.doubts, resources))
+      if (x.asked(338, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(339, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs3, carryover } = msg
-      if (x.asked(338, same(theirs3, state.ring))) {
-        state.carried = x.wrote(339, put(state.carried, from2, carryover))
+      if (x.asked(340, same(theirs3, state.ring))) {
+        state.carried = x.wrote(341, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs4 } = msg
-      if (x.asked(340, same(theirs4, state.ring))) {
+      if (x.asked(342, same(theirs4, state.ring))) {
         setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs5, report: report2 } = msg
-      if (x.asked(341, same(theirs5, state.ring))) {
-        state.roleReports = x.wrote(342, put(state.roleReports, from2, report2))
+      if (x.asked(343, same(theirs5, state.ring))) {
+        state.roleReports = x.wrote(344, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs6, deletions: known } = msg
-      if (x.asked(343, same(theirs6, state.ring))) {
+      if (x.asked(345, same(theirs6, state.ring))) {
         addDeletions(x, known)
         break matched
       }
@@ -4752,9 +4775,9 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
 /** spec/cluster/older-protocols/status-reports.mu */
 function forgetSeparateMessages(x: ControllerWork): void {
   const { state } = x
-  state.doubts = x.wrote(344, emptySet<string>())
-  state.carried = x.wrote(345, emptyMap<NodeId, Carryover>())
-  state.roleReports = x.wrote(346, emptyMap<NodeId, RoleReport>())
+  state.doubts = x.wrote(346, emptySet<string>())
+  state.carried = x.wrote(347, emptyMap<NodeId, Carryover>())
+  state.roleReports = x.wrote(348, emptyMap<NodeId, RoleReport>())
 }
 
 /**
@@ -4764,7 +4787,7 @@ function forgetSeparateMessages(x: ControllerWork): void {
 function reportDroppedRoles(x: ControllerWork, protocol: number): void {
   const { state } = x
   // no record ceases to count
-  if (!x.asked(347, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
+  if (!x.asked(349, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
   for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
     x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
   }
@@ -4843,7 +4866,7 @@ function dateOfAbsence({ state }: ControllerReading, node: NodeId, clean: boolea
 function absencesOf({ state }: ControllerReading, node: NodeId): List<Absence> {
   return new List<Absence>(
     state.reports.values.filter(r => has(keysOf(r.absences), node)).map(
-      r => valueAt(r.absences, node, 'spec/cluster/controller/sightings.mu:100:47')
+      r => valueAt(r.absences, node, 'spec/cluster/controller/sightings.mu:105:47')
     ),
   )
 }
@@ -4852,21 +4875,23 @@ function absencesOf({ state }: ControllerReading, node: NodeId): List<Absence> {
 function stateAge({ config, state }: ControllerReading): StateAge {
   return !config.awaitsSaves || quorumPolicyOf(state.replica.cluster.cib) === 'ignore'
     ? 'AsSaved'
-    : state.hadQuorum ? 'SinceQuorum' : state.mayBeOutdated ? 'MayBeOutdated' : 'AsSaved'
+    : state.standing !== 'Unrecognised'
+        ? 'SinceQuorum'
+        : state.mayBeOutdated && !state.hadQuorum ? 'MayBeOutdated' : 'AsSaved'
 }
 
 /**
  * A member may have forgotten that it has seen this node again, and so cannot refute a belief that the node is clean. The belief then
- * counts only if that member shares it, or if some daemon has had quorum: the others would have fenced it before acting without it.
+ * counts only if that member shares it, or if some daemon has a `standing`, and so cannot have missed that return.
  * (spec/cluster/controller/sightings.mu)
  */
 function believedAbsences(x: ControllerReading, node: NodeId): List<Absence> {
   const { state } = x
   const unrefuted = !state.knowledge.values.some(known => known.stateAge === 'SinceQuorum') &&
     pairs(state.reports).some(
-      ([n, r]) => valueAt(state.knowledge, n, 'spec/cluster/controller/sightings.mu:115:11').stateAge ===
+      ([n, r]) => valueAt(state.knowledge, n, 'spec/cluster/controller/sightings.mu:129:11').stateAge ===
         'MayBeOutdated' &&
-        !(has(r.absences, node) && valueAt(r.absences, node, 'spec/cluster/controller/sightings.mu:115:82').clean)
+        !(has(r.absences, node) && valueAt(r.absences, node, 'spec/cluster/controller/sightings.mu:129:82').clean)
     )
   return new List<Absence>(absencesOf(x, node).items.map(a => alter(a, { clean: a.clean && !unrefuted })))
 }
@@ -5175,8 +5200,8 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:192:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:192:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:193:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:193:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -5296,397 +5321,399 @@ const sites: readonly Site[] = [
   /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 246, column: 8, text: 'quorum()' },
   /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 260, column: 5, text: 'awaitingNodes := false', field: 'waits' },
   /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 261, column: 5, text: 'fresh := false', field: 'fresh' },
-  /* 51 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 53 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'config.awaitsSaves and not members subset companions', reason: 'no newcomer has to be saved' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'companions := members', field: 'companions' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 43, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 52, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 53, column: 8, text: 'not reportAwaitsSave' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 59, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 60, column: 8, text: 'not quorumAwaitsSave' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 83, column: 46, text: 'companions := companions & along', field: 'companions' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 86, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 93, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 94, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 96, column: 7, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 97, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 46, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 5, text: 'survived := false', field: 'survived' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 50, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'Some(host) == place()' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 50, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 62, column: 8, text: 'self in nodes' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 73, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 74, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 82, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 90, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 91, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 97, column: 8, text: 'Some(h) == place()' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 101, column: 8, text: 'Some(h) == place()' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 101, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 105, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 106, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
-  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 95 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 14, text: 'from == self' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine != {}' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 102 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 95, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 100, column: 8, text: 'not alive' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 106, column: 8, text: 'alive or over == {}' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 113, column: 8, text: 'node == self' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 121, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 148, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'not quorate' },
-  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 87, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 17, text: 'n in keys(reports)' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 137, column: 8, text: 'given.hosts != before.hosts' },
-  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
-  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 8, text: 'self == min(members)' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'host in remotes' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 65, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 66, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 71, column: 8, text: 'self == senior()' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 97, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 112, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 123, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 126, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 138, column: 8, text: 'keepsTime(node)' },
-  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 139, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 142, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 153, column: 12, text: 'corrected < date' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 155, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 165, column: 8, text: 'name in locks' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 165, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 168, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 169, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 175, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 34, text: 'partial := true', field: 'partial' },
-  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 24, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 33, column: 5, text: 'partial := false', field: 'partial' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 35, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 61, column: 8, text: 'isGated' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 61, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 69, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 76, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 86, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 87, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 90, column: 41, text: 'memory := now', field: 'memory' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 92, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 94, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 98, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 106, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 8, text: 'ringProtocol >= successorsProtocol' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 8, text: 'known != {}' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 38, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 251 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
-  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 258 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'remotes != {} and idle()' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 94, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 275 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 276 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 111, column: 8, text: 'aborted' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted and not underWay()' },
-  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 282 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 116, column: 11, text: 'aborted and not underWay()' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := {}', field: 'due' },
-  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 121, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 287 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 124, column: 11, text: 'next != []' },
-  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 129, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 131, column: 10, text: 'size(absent) >= size(members)' },
-  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 5, text: 'due := {}', field: 'due' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 149, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 292 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 160, column: 21, text: 'isFull(h)' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 294 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 168, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 170, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 302 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 197, column: 11, text: 'unblockedLasting() != {}' },
-  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 239, column: 8, text: 'planned == None' },
-  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 240, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'plan.begins' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 316 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 288, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 291, column: 8, text: 'job.task == taskStart' },
-  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 294, column: 8, text: 'h in remotes' },
-  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 8, text: 'route != None' },
-  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'Some(h) == place()' },
-  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 312, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 314, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 331, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 345, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 328 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 347, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 329 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
-  /* 330 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
-  /* 332 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
-  /* 334 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
-  /* 335 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
-  /* 336 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
-  /* 337 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 338 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
-  /* 339 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 340 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
-  /* 341 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
-  /* 342 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 343 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
-  /* 344 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 347 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
-  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 354 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 356 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
-  /* 357 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 358 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 64, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 65, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 66, column: 8, text: 'reportAwaitsSave' },
-  /* 361 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 66, column: 55, text: 'quorumAwaitsSave' },
-  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 8, text: 'not established' },
-  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 79, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 365 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 80, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 367 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
-  /* 368 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
-  /* 369 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
-  /* 370 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
-  /* 371 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
-  /* 372 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
-  /* 373 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
-  /* 374 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
-  /* 375 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
-  /* 376 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
-  /* 377 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 378 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
-  /* 379 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
-  /* 380 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
-  /* 381 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
-  /* 382 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
-  /* 383 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
-  /* 384 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
-  /* 385 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
-  /* 386 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
-  /* 387 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
-  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 391 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 396 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 397 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 399 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 400 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 33, text: 'node not in online()' },
-  /* 401 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 402 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 34, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 40, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 59, column: 8, text: 'phase == Acting' },
-  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 63, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 65, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 66, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 411 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
-  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 429 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
-  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
-  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
-  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
-  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 438 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 53 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'config.awaitsSaves and not members subset companions', reason: 'no newcomer has to be saved' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 47, column: 5, text: 'companions := members', field: 'companions' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 48, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 57, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 58, column: 8, text: 'not reportAwaitsSave' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 64, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 65, column: 8, text: 'not quorumAwaitsSave' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 88, column: 46, text: 'companions := companions & along', field: 'companions' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 90, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 91, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 98, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 99, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 101, column: 7, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 115, column: 10, text: 'config.awaitsSaves and standing != Recognised', reason: 'it cannot change' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 117, column: 5, text: 'standing := if not quorum() then Unrecognised else if forall _, h in absent: isClean(replica.cluster.cib.nodes[h]) then Recognised else WhileQuorate', field: 'standing' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 46, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 5, text: 'survived := false', field: 'survived' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 50, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'Some(host) == place()' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 50, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 62, column: 8, text: 'self in nodes' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 83 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 73, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 74, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 82, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 86 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 90, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 91, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 97, column: 8, text: 'Some(h) == place()' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 101, column: 8, text: 'Some(h) == place()' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 101, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 105, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 106, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 95 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 14, text: 'from == self' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 100 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine != {}' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 109 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 95, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 100, column: 8, text: 'not alive' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 106, column: 8, text: 'alive or over == {}' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 113, column: 8, text: 'node == self' },
+  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 121, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 148, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 128 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'not quorate' },
+  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 87, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 17, text: 'n in keys(reports)' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 137, column: 8, text: 'given.hosts != before.hosts' },
+  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 8, text: 'self == min(members)' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'host in remotes' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 65, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 66, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 71, column: 8, text: 'self == senior()' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 97, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 112, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 123, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 126, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 138, column: 8, text: 'keepsTime(node)' },
+  /* 176 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 139, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 142, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 153, column: 12, text: 'corrected < date' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 155, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 165, column: 8, text: 'name in locks' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 165, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 168, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 169, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 175, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 34, text: 'partial := true', field: 'partial' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 24, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 33, column: 5, text: 'partial := false', field: 'partial' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 35, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 189 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 61, column: 8, text: 'isGated' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 61, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 69, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 76, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 86, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 87, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 90, column: 41, text: 'memory := now', field: 'memory' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 92, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 94, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 98, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 106, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 8, text: 'ringProtocol >= successorsProtocol' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 8, text: 'known != {}' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 38, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
+  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 284 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
+  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
+  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 289 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
+  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 294 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
+  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 296 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 304 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
+  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
+  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
+  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
+  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 330 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 331 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
+  /* 332 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
+  /* 334 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
+  /* 336 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
+  /* 337 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
+  /* 338 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
+  /* 339 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 340 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
+  /* 341 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 342 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
+  /* 343 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
+  /* 344 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 345 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 349 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
+  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 355 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
+  /* 359 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 363 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 365 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 369 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
+  /* 370 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
+  /* 371 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
+  /* 372 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
+  /* 373 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
+  /* 374 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
+  /* 375 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
+  /* 376 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
+  /* 377 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
+  /* 378 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
+  /* 379 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 380 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
+  /* 381 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
+  /* 382 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
+  /* 383 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
+  /* 384 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
+  /* 385 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
+  /* 386 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
+  /* 387 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
+  /* 388 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
+  /* 389 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
+  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 393 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 399 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 401 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 402 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 33, text: 'node not in online()' },
+  /* 403 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 404 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 34, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 40, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 59, column: 8, text: 'phase == Acting' },
+  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 63, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 65, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 66, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 414 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 419 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 424 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 431 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
+  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 434 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
+  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
+  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
+  /* 439 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5705,6 +5732,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'waits', source: 'awaitingNodes', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'asOf', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'mayBeOutdated', shape: { kind: 'bool' }, durable: false },
+    { name: 'standing', shape: StandingShape, durable: false },
     { name: 'companions', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unsavedSighting', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
     { name: 'quorumAwaitsSave', shape: { kind: 'bool' }, durable: false },

@@ -4,7 +4,6 @@ import type { NodeId } from '../../src/core/machine.ts'
 import {
   alter,
   among,
-  append,
   emptyMap,
   emptySet,
   first,
@@ -41,9 +40,10 @@ import {
   roleIn,
 } from '../cluster/gate/roles.ts'
 import { isAccountedFor } from '../cluster/gate/unproven.ts'
-import { isActionEntry, isMonitorEntry, lastAction, showsFailure } from '../cluster/history-entries.ts'
+import { isActionEntry, lastAction, showsFailure } from '../cluster/history-entries.ts'
 import { type Cluster, ClusterShape } from '../cluster/messages.ts'
 import { migratable } from '../cluster/migration.ts'
+import { inferredRoleAt } from '../cluster/older-protocols/inferred-roles.ts'
 import {
   type Instance,
   InstanceShape,
@@ -57,16 +57,10 @@ import {
 import { isOnline } from '../cluster/peers.ts'
 import { mustProbeFirst } from '../cluster/rejoining.ts'
 import { dependents } from '../cluster/ticket-loss.ts'
-import type { History, NodeEntry, OpHistoryEntry, Ticket } from '../policy/cib.ts'
+import type { History, OpHistoryEntry, Ticket } from '../policy/cib.ts'
 import type { Opposites } from '../policy/constraints/unowned.ts'
 import {
-  exitInvalidParameter,
-  exitNotInstalled,
-  roleShownBy,
-  statusDone,
-  statusNotInstalled,
   statusPending,
-  taskDemote,
   taskMigrateFrom,
   taskMigrateTo,
   taskMonitor,
@@ -95,7 +89,7 @@ import { isSatellite } from '../policy/unpack/nodes.ts'
  */
 
 const file = 'spec/cluster/gate.mu'
-const { int, itemAt, max, valueAt } = partialOps(file)
+const { int, itemAt, valueAt } = partialOps(file)
 
 /**
  * What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
@@ -232,7 +226,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const limits = limitsOf(cib, job.name)
   const role: number = job.task === taskPromote ? promoted : started
-  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '77:42') === 0) {
+  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '76:42') === 0) {
     return NotConfigured$({ kind: 'NotConfigured' })
   }
   if (job.task === taskMigrateTo && (!has(migratable(cib), job.name) || size(limits.tickets) !== 0)) {
@@ -248,7 +242,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   const rediscovers = view.roles !== null &&
     job.task === taskStart &&
     isUnknown(historyAt(view, job, here)) &&
-    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '92:44'), '92:34'))
+    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '91:44'), '91:34'))
   if (present > role && !rediscovers || present === stopped && job.task !== taskStart) {
     return WrongRole$({ kind: 'WrongRole' })
   }
@@ -276,7 +270,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const countsOffline = limits.isCounted && limits.fencing && !recovering
   const nodes = setOf<NodeId>(
-    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '118:65')) || countsOffline).map(
+    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '117:65')) || countsOffline).map(
       ([n, h]) => n
     ),
   )
@@ -284,7 +278,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   if (name2 !== null) {
     return OppositeMayBeActive$({ kind: 'OppositeMayBeActive', resource: name2 })
   } else {}
-  if (valueAt(limits.most, role, '122:6') >= int(size(view.cluster.hosts) * size(numbers), '122:27')) {
+  if (valueAt(limits.most, role, '121:6') >= int(size(view.cluster.hosts) * size(numbers), '121:27')) {
     return null
   }
   const others = without(
@@ -296,8 +290,8 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
     s2 => !others.items.some(t3 => t3.number === s2.number && isMigratingTo(view, job, s2, t3.node)),
   )
   const most: number = recovering
-    ? Math.min(size(held), valueAt(limits.most, role, '126:49'))
-    : valueAt(limits.most, role, '126:73')
+    ? Math.min(size(held), valueAt(limits.most, role, '125:49'))
+    : valueAt(limits.most, role, '125:73')
   return size(rivals) >= most
     ? MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>(rivals.items.map(s3 => s3.node)) })
     : null
@@ -308,7 +302,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
  * there, because its probe or its stop has failed.
  */
 export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null {
-  const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '133:50'), '133:27'))
+  const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '132:50'), '132:27'))
   if (!mustProbeFirst(own)) {
     return null
   }
@@ -327,7 +321,7 @@ export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null
  * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
  */
 export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
-  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '147:38'), '147:15')
+  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '146:38'), '146:15')
   return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
 }
 
@@ -394,7 +388,7 @@ export function renumberedHolders(
         !has(limits.numbers, i.number) &&
         roleIn(record) >= role &&
         (role === promoted || i.number === null || has(limits.numbers, null)) &&
-        !isAccountedFor(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, n, '196:55'), '196:32'), i)) {
+        !isAccountedFor(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, n, '195:55'), '195:32'), i)) {
         found = union(found, setOf<Slot>([Slot$({ node: n, number: i.number })]))
       }
     }
@@ -404,8 +398,8 @@ export function renumberedHolders(
 
 /** The highest role that the job's resource may have in a slot. */
 export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
-  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '206:37'), '206:14')
-  const anyRole: number = valueAt(limits.most, promoted, '207:20') > 0 ? promoted : started
+  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '205:37'), '205:14')
+  const anyRole: number = valueAt(limits.most, promoted, '206:20') > 0 ? promoted : started
   if (isUnaccountedFor(view.cluster.cib, node) && !(has(view.excused, slot.node) && isBannedFrom(limits, node))) {
     return anyRole
   }
@@ -437,7 +431,7 @@ export function isUnknown(history: History): boolean {
 
 export function historyAt(view: GateView, job: Job, slot: Slot): History {
   return historyOf(
-    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '231:50'), '231:27')),
+    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '230:50'), '230:27')),
     alter(job, { number: slot.number }),
   )
 }
@@ -449,7 +443,7 @@ export function entriesAt(view: GateView, job: Job, slot: Slot): List<OpHistoryE
 /** Whether `migrate_to` is in flight or has succeeded in a slot. */
 export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
   const entries = entriesAt(view, job, source)
-  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '237:42'), '237:19').name
+  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '236:42'), '236:19').name
   return pendingMigrationTarget(entries) === name2 ||
     given(
       lastAction(entries),
@@ -461,59 +455,4 @@ export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean 
   return keysOf(view.cluster.hosts).items.some(
     n => isMigratingTo(view, job, Slot$({ node: n, number: job.number }), target)
   )
-}
-
-/**
- * Such a ring infers the role from the history, as its older members do. `GateInfers` (cluster/models/gate-roles) shows that the result can
- * be too low.
- */
-export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits, least2: number): number {
-  const wasDemoted = !limits.fencesAfterStop &&
-    !node.failures.items.some(f => f.name === history.name && f.task === taskDemote)
-  const roles = new List<number>(
-    history.outcomes.items.map(o => highestRoleAfter(o, has(limits.ignoredFailures, o.task), wasDemoted)),
-  )
-  return max(append(roles, least2), '256:10')
-}
-
-/**
- * The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
- */
-export function highestRoleAfter(o: OpHistoryEntry, ignored: boolean, wasDemoted: boolean): number {
-  const seen = Math.max(stopped, roleShownBy(o.code))
-  if (isMonitorEntry(o) && o.status === statusDone && !ignored) {
-    return seen
-  }
-  if (!isActionEntry(o)) {
-    return stopped
-  }
-  const succeeded = o.status !== statusPending && (ignored || !showsFailure(o))
-  const t = o.task
-  {
-    if (t === taskPromote) {
-      return promoted
-    }
-  }
-  {
-    if (t === taskDemote) {
-      return succeeded ? started : promoted
-    }
-  }
-  {
-    if (t === taskStop) {
-      return succeeded ? stopped : o.status !== statusPending && wasDemoted ? started : promoted
-    }
-  }
-  {
-    if (t === taskMonitor) {
-      return succeeded ||
-        among<number>(o.code, exitInvalidParameter, exitNotInstalled) ||
-        o.status === statusNotInstalled
-        ? seen
-        : promoted
-    }
-  }
-  {
-    return started
-  }
 }

@@ -133,7 +133,7 @@ export type MemberStatus = Rec & {
 }
 
 /**
- * How far a member's `seen` can be trusted (see `cluster/controller/sightings`). `SinceQuorum`: its daemon has been in a quorate ring.
+ * How far a member's `seen` can be trusted (see `cluster/controller/sightings`). `SinceQuorum`: no ring has acted without its daemon.
  */
 export type StateAge = 'AsSaved' | 'MayBeOutdated' | 'SinceQuorum'
 

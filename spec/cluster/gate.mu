@@ -13,9 +13,8 @@
 /// `gate/limits` reads the configuration, `gate/roles` remembers the holders, and `gate/memory` has the facts of one ring.
 /// cluster/models/gate proposes arbitrary actions, and cluster/mutants/gate leaves out each clause.
 
-use policy/cib: History, NodeEntry, OpHistoryEntry, Ticket
-use policy/ocf: exitInvalidParameter, exitNotInstalled, roleShownBy, statusDone, statusNotInstalled, statusPending,
-  taskDemote, taskMigrateFrom, taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
+use policy/cib: History, OpHistoryEntry, Ticket
+use policy/ocf: statusPending, taskMigrateFrom, taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
 use policy/state: promoted, started, stopped
 use policy/unpack/nodes: isSatellite
 use cluster/cleanup: instanceOf
@@ -25,8 +24,8 @@ use cluster/gate/roles: RoleTable, hasPendingAction, instanceIn, recordOf, roleI
 use cluster/gate/unproven: isAccountedFor
 use cluster/messages: Cluster
 use cluster/migration: migratable
-use cluster/outcomes: Job, historyOf, isActionEntry, isConfigured, isMonitorEntry, jobFor, lastAction, nodeHistoryOf,
-  showsFailure
+use cluster/older-protocols/inferred-roles: inferredRoleAt
+use cluster/outcomes: Job, historyOf, isActionEntry, isConfigured, jobFor, lastAction, nodeHistoryOf, showsFailure
 use cluster/peers: isOnline
 use cluster/rejoining: mustProbeFirst
 use cluster/ticket-loss: dependents
@@ -244,33 +243,3 @@ fn isMigratingTo(view: GateView, job: Job, source: Slot, target: Node): bool {
 }
 fn isArrivingAt(view: GateView, job: Job, target: Node): bool =
   exists n in keys(view.cluster.hosts): isMigratingTo(view, job, Slot(node: n, number: job.number), target)
-
-// ---------------------------------------------------------------- rings before `rolesProtocol`
-
-/// Such a ring infers the role from the history, as its older members do. `GateInfers` (cluster/models/gate-roles) shows that the result can
-/// be too low.
-fn inferredRoleAt(node: NodeEntry, history: History, limits: Limits, least: int): int {
-  // Where a failed stop is not followed by fencing, the role before it matters. Only the fail counts still show that.
-  let wasDemoted = not limits.fencesAfterStop and no f in node.failures: f.name == history.name and f.task == taskDemote
-  let roles = [highestRoleAfter(o, o.task in limits.ignoredFailures, wasDemoted) for o in history.entries]
-  return max(append(roles, least))
-}
-
-/// The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
-fn highestRoleAfter(o: OpHistoryEntry, ignored: bool, wasDemoted: bool): int {
-  let seen = max(stopped, roleShownBy(o.code))
-  if isMonitorEntry(o) and o.status == statusDone and not ignored { return seen }
-  if not isActionEntry(o) { return stopped }
-  let succeeded = o.status != statusPending and (ignored or not showsFailure(o))
-  return match o.task {
-    t where t == taskPromote => promoted
-    t where t == taskDemote => if succeeded then started else promoted
-    t where t == taskStop =>
-      if succeeded then stopped else if o.status != statusPending and wasDemoted then started else promoted
-    // As in Pacemaker, a resource cannot run where its agent is missing or rejects its parameters.
-    t where t == taskMonitor =>
-      if succeeded or o.code in { exitInvalidParameter, exitNotInstalled } or o.status == statusNotInstalled then seen
-      else promoted
-    _ => started
-  }
-}

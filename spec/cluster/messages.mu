@@ -78,7 +78,7 @@ type MemberStatus as "Report" = {
   seen: map<Node, int>
 }
 
-/// How far a member's `seen` can be trusted (see `cluster/controller/sightings`). `SinceQuorum`: its daemon has been in a quorate ring.
+/// How far a member's `seen` can be trusted (see `cluster/controller/sightings`). `SinceQuorum`: no ring has acted without its daemon.
 type StateAge = AsSaved | MayBeOutdated | SinceQuorum
 
 /// The rest of a report, which the parts of the controller merge with that of the other members.

@@ -10,8 +10,11 @@
 use totem/saves: AwaitSave, SaveEnded
 use cluster/messages: RemotesSeen, StateAge, StateSetAside, Announce, ringNodesOf
 use cluster/inheritance: StateMayBeOutdated
-use cluster/peers: Absence
+use cluster/peers: Absence, isClean
 use cluster/gate/limits: quorumPolicyOf
+
+/// A daemon is `Recognised` once it has been in a quorate ring without unclean nodes. Until then, another partition may not know of it.
+type Standing = Unrecognised | WhileQuorate | Recognised
 
 part of Controller {
   durable {
@@ -23,6 +26,8 @@ part of Controller {
     asOf: map<Node, int> = {}
     /// Local. `StateMayBeOutdated` has come, so `seen` may lack the last rings of the previous daemon.
     mayBeOutdated: bool = false
+    /// Local. Whether other nodes would have to fence this one before they start anything without it.
+    standing: Standing = Unrecognised
     /// Local. The members that have been with this node on every ring since it last recorded a newcomer.
     companions: set<Node> = {}
     /// Local. The sequence number of that ring, until the record is saved.
@@ -102,12 +107,21 @@ part of Controller {
   on StateMayBeOutdated { mayBeOutdated := true }
   fn stateAge(): StateAge =
     if not config.awaitsSaves or quorumPolicyOf(replica.cluster.cib) == "ignore" then AsSaved
-    else if hadQuorum then SinceQuorum
-    else if mayBeOutdated then MayBeOutdated
+    else if standing != Unrecognised then SinceQuorum
+    else if mayBeOutdated and not hadQuorum then MayBeOutdated
     else AsSaved
+  /// Runs after each event.
+  routine reviewStanding() {
+    when config.awaitsSaves and standing != Recognised else "it cannot change"
+    let absent = replica.cluster.hosts & (ringNodesOf(replica.cluster) - members)
+    standing :=
+      if not quorum() then Unrecognised
+      else if forall _, h in absent: isClean(replica.cluster.cib.nodes[h]) then Recognised
+      else WhileQuorate
+  }
 
   /// A member may have forgotten that it has seen this node again, and so cannot refute a belief that the node is clean. The belief then
-  /// counts only if that member shares it, or if some daemon has had quorum: the others would have fenced it before acting without it.
+  /// counts only if that member shares it, or if some daemon has a `standing`, and so cannot have missed that return.
   fn believedAbsences(node: Node): list<Absence> {
     let unrefuted =
       (no _, known in knowledge: known.stateAge == SinceQuorum)

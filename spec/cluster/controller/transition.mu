@@ -81,6 +81,7 @@ part of Controller {
       advance()
     }
     resumePlans()
+    reviewStanding()
     if nextExpiry != None and idle() { requestReading() }
     if remotes != {} and idle() { emit RemotesSettled(nodes: online() - members) }
     var roster = rosterOf(

@@ -156,3 +156,21 @@ scenario "disks count by their nodes' votes" on SavingReplicator {
     and not isQuorumOf(withDevice with { total: 2 }, { 2 })
   expect isQuorumOf(tied, { 1 }) and not isQuorumOf(tied, { 2 })
 }
+
+scenario "a daemon that loses its quorum before the absent nodes are fenced vouches for nothing" on SavingController {
+  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
+  run Regular(firstRing, { 1 }) at 1
+  run Synchronized(bare(2), {}) at 1
+  run SaveEnded("Controller", firstRing.seq, true) at 1
+  settle for 5ms
+  expect 1.stateAge == SinceQuorum
+  run QuorumChanged(false, { 1 }, 1, 2, 2) at 1
+  settle for 5ms
+  expect 1.stateAge == AsSaved
+  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
+  settle for 5ms
+  run Announced(Fenced(2, done: true, succeeded: {}), from: 1) at 1
+  run QuorumChanged(false, { 1 }, 1, 2, 2) at 1
+  settle for 5ms
+  expect 1.stateAge == SinceQuorum
+}
