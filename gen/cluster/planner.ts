@@ -51,7 +51,7 @@ import {
   withoutFailedStops,
   withoutFencing,
 } from '../cluster/planner/dead-man.ts'
-import { inFormerOrder } from '../cluster/planner/former-order.ts'
+import { inFormerOrder, withoutDependentMigrations } from '../cluster/planner/former-order.ts'
 import { withHiddenRoles } from '../cluster/planner/hidden-roles.ts'
 import { promotionRetry, withPromotionsPaused } from '../cluster/planner/promotions.ts'
 import { type Replan, ReplanShape } from '../cluster/planner/replanning.ts'
@@ -100,6 +100,7 @@ import {
   protocolVersion,
   rivalsProtocol,
   rolesProtocol,
+  successorsProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
 import type { Cib } from '../policy/cib.ts'
@@ -457,6 +458,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withoutPromotableMigrations(cib2)
   if (input2.protocol >= deviceMoveProtocol) {
     cib2 = withoutImpossibleMigrations(cib2)
+  }
+  if (input2.protocol >= successorsProtocol) {
+    cib2 = withoutDependentMigrations(cib2)
   }
   cib2 = withReprobesAsStops(cib2)
   cib2 = withPromotionsPaused(cib2, input2.cluster.hosts, input2.pausedPromotions)

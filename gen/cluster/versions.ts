@@ -145,7 +145,10 @@ export const repeatedProbeProtocol: number = 10
  */
 export const deviceMoveProtocol: number = 11
 
-/** From this version on, a resource that is renamed twice waits for the stop under its first name. */
+/**
+ * From this version on, a resource that is renamed twice waits for the stop under its first name, and the dependents of a renamed
+ * one do not migrate.
+ */
 export const successorsProtocol: number = 11
 
 /** From this version on, a quorum of disks acknowledges a change. */
@@ -283,16 +286,16 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 106, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 107, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 83, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 84, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 92, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 96, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 96, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 97, column: 40, text: 'group == unversionedGroup' },
-  /* 8 */ { kind: 'when', file, line: 102, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
-  /* 9 */ { kind: 'when', file, line: 102, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 0 */ { kind: 'when', file, line: 107, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 84, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 85, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 93, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 97, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 97, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 98, column: 40, text: 'group == unversionedGroup' },
+  /* 8 */ { kind: 'when', file, line: 103, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 9 */ { kind: 'when', file, line: 103, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {

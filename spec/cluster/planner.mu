@@ -20,7 +20,7 @@ use cluster/outcomes: nodeHistoryOf, withTransientValue
 use cluster/peers: withNodeHistory
 use cluster/planner/bans: withNewcomersBanned
 use cluster/planner/dead-man: hasOperations, outlivesTicket, withFencingOf, withoutFailedStops, withoutFencing
-use cluster/planner/former-order: inFormerOrder
+use cluster/planner/former-order: withoutDependentMigrations, inFormerOrder
 use cluster/planner/hidden-roles: withHiddenRoles
 use cluster/planner/promotions: PausedPromotions, promotionRetry, withPromotionsPaused
 use cluster/planner/replanning: Replan
@@ -33,8 +33,8 @@ use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fences
   probedResource, promotingAfterDemotions, promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
-use cluster/versions: deadManProtocol, deviceMoveProtocol, gateProtocol, protocolVersion, rivalsProtocol, rolesProtocol,
-  unfencingProtocol
+use cluster/versions: successorsProtocol, deadManProtocol, deviceMoveProtocol, gateProtocol, protocolVersion,
+  rivalsProtocol, rolesProtocol, unfencingProtocol
 
 /// - `cluster`: the replica, with the transient attributes.
 /// - `earlier`: the unfinished steps of the aborted transition.
@@ -221,6 +221,8 @@ fn schedulerInput(inout cib: Cib, input: PlanInput) {
   cib := withoutPromotableMigrations(cib)
   // So do fence devices and systemd units.
   if input.protocol >= deviceMoveProtocol { cib := withoutImpossibleMigrations(cib) }
+  // So do the dependents of a resource that is being renamed.
+  if input.protocol >= successorsProtocol { withoutDependentMigrations(cib) }
   // The probes that `secureMigrations` adds do not end the effects of a failure.
   withReprobesAsStops(cib)
   // An instance whose promotion keeps failing has to pause.

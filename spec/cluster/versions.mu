@@ -50,7 +50,8 @@ const ticketMembersProtocol: int = 10
 const repeatedProbeProtocol: int = 10
 /// From this version on, a fence device or a systemd unit moves by stop and start, whatever `allow-migrate` says.
 const deviceMoveProtocol: int = 11
-/// From this version on, a resource that is renamed twice waits for the stop under its first name.
+/// From this version on, a resource that is renamed twice waits for the stop under its first name, and the dependents of a renamed
+/// one do not migrate.
 const successorsProtocol: int = 11
 /// From this version on, a quorum of disks acknowledges a change.
 const diskQuorumProtocol: int = 11

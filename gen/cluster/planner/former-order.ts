@@ -22,9 +22,10 @@ import {
 } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import { migratable, withoutMigrationOf } from '../../cluster/migration.ts'
 import { closureOf, lowerings } from '../../cluster/planner/stop-order.ts'
 import { type Step, agentActionOf, probedResource, withPredecessors, withSuccessors } from '../../cluster/steps.ts'
-import { type Deletion, type Lowering, deletionsIn } from '../../policy/cib.ts'
+import { type Cib, type Deletion, type Lowering, deletionsIn } from '../../policy/cib.ts'
 import { taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop } from '../../policy/ocf.ts'
 import type { Resource, SchedulerState } from '../../policy/state.ts'
 
@@ -59,8 +60,8 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: SchedulerSta
     )
     if (size(stuck) !== 0) {
       const orphans = setOf<string>(
-        work.top.items.filter(r2 => itemAt(work.resources, r2, '22:70').removed).map(
-          r2 => itemAt(work.resources, r2, '22:23').name
+        work.top.items.filter(r2 => itemAt(work.resources, r2, '23:70').removed).map(
+          r2 => itemAt(work.resources, r2, '23:23').name
         ),
       )
       const blocked = lowerings(setOf<string>(stuck.items.map(r3 => r3.name)), taskStop)
@@ -77,6 +78,27 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: SchedulerSta
   return steps2
 }
 
+/**
+ * A deleted resource stops after its former dependents, and before its successors start. A dependent that migrated would stop only
+ * after those starts, so it has to move by stop and start.
+ */
+export function withoutDependentMigrations(cib: Cib): Cib {
+  let cib2: Cib = cib
+  let barred: SortedSet<string> = emptySet<string>()
+  for (const deletion of deletionsIn(cib2).items.filter(one => size(one.created) !== 0)) {
+    barred = union(
+      barred,
+      setOf<string>(
+        closureOf(deletion.awaits, lowerings(keysOf(deletion.operations), taskStop)).items.map(one2 => one2.name),
+      ),
+    )
+  }
+  if (size(barred) !== 0) {
+    cib2 = withoutMigrationOf(cib2, intersect(barred, migratable(cib2)))
+  }
+  return cib2
+}
+
 /** The steps of each stop and demotion. Those that a fencing implies are pseudo-actions. */
 export function loweringsIn(
   steps: SortedMap<number, Step>,
@@ -84,12 +106,12 @@ export function loweringsIn(
 ): SortedMap<Lowering, SortedSet<number>> {
   let all: SortedMap<Lowering, SortedSet<number>> = emptyMap<Lowering, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
-    const action = itemAt(work.actions, s.action, '42:18')
+    const action = itemAt(work.actions, s.action, '58:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' || action.task === 'Demote') {
-          const one = Lowering$({ name: itemAt(work.resources, r, '44:32').name, task: agentActionOf(action.task) })
+          const one = Lowering$({ name: itemAt(work.resources, r, '60:32').name, task: agentActionOf(action.task) })
           all = put(all, one, union(get(all, one) ?? emptySet<number>(), setOf<number>([id])))
           break matched
         }
@@ -142,7 +164,7 @@ export function orderLowerings(
   let steps2: SortedMap<number, Step> = steps
   const passing = dropKeys(awaits, deleted)
   for (const [one, ids] of pairs(keepKeys(due, keysOf(awaits)))) {
-    const reached = without(closureOf(passing, valueAt(awaits, one, '77:38')), setOf<Lowering>([one]))
+    const reached = without(closureOf(passing, valueAt(awaits, one, '93:38')), setOf<Lowering>([one]))
     const earlier = has(deleted, one)
       ? union(idsOf(due, reached), probesOf(steps2, setOf<string>(reached.items.map(m => m.name))))
       : idsOf(due, intersect(reached, deleted))
@@ -150,8 +172,8 @@ export function orderLowerings(
       steps2 = put(
         steps2,
         id,
-        alter(valueAt(steps2, id, '82:7'), {
-          after: union(valueAt(steps2, id, '82:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
+        alter(valueAt(steps2, id, '98:7'), {
+          after: union(valueAt(steps2, id, '98:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
         }),
       )
     }
@@ -188,14 +210,14 @@ export function orderSuccessors(
     steps2 = put(
       steps2,
       id,
-      alter(valueAt(steps2, id, '95:46'), { after: without(valueAt(steps2, id, '95:65').after, probes) }),
+      alter(valueAt(steps2, id, '111:46'), { after: without(valueAt(steps2, id, '111:65').after, probes) }),
     )
   }
   for (const id2 of without(union(probes, activations), withPredecessors(steps2, stops)).items) {
     steps2 = put(
       steps2,
       id2,
-      alter(valueAt(steps2, id2, '97:5'), { after: union(valueAt(steps2, id2, '97:24').after, stops) }),
+      alter(valueAt(steps2, id2, '113:5'), { after: union(valueAt(steps2, id2, '113:24').after, stops) }),
     )
   }
   return steps2
@@ -204,16 +226,16 @@ export function orderSuccessors(
 /** The deleted resources that stay active in this transition. */
 export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, work: SchedulerState): List<Resource> {
   const stopping = setOf<number | null>(
-    steps.values.filter(s => itemAt(work.actions, s.action, '103:76').task === 'Stop').map(
-      s => itemAt(work.actions, s.action, '103:20').resource
+    steps.values.filter(s => itemAt(work.actions, s.action, '119:76').task === 'Stop').map(
+      s => itemAt(work.actions, s.action, '119:20').resource
     ),
   )
   return new List<Resource>(
     work.top.items.filter(
-      r => has(deletion.operations, itemAt(work.resources, r, '107:11').name) &&
-        size(itemAt(work.resources, r, '107:61').active) !== 0 &&
+      r => has(deletion.operations, itemAt(work.resources, r, '123:11').name) &&
+        size(itemAt(work.resources, r, '123:61').active) !== 0 &&
         !has(stopping, r)
-    ).map(r => itemAt(work.resources, r, '105:5')),
+    ).map(r => itemAt(work.resources, r, '121:5')),
   )
 }
 

@@ -119,7 +119,7 @@ model FrozenNewcomer of ClusterGuarantees {
 /// The members exchange their records of roles, as daemons do, with races between all messages.
 model PairCarriesRoles of PairPromotes {
   nodes members { Controller { carriesRoles: true } }
-  sometimes reported: exists n in members: keys(n.roleReports) - { n.id } != {}
+  sometimes reported: exists n in members: exists m, known in n.knowledge: m != n.id and known.roles.roles != {}
   expect holds
 }
 

@@ -2,9 +2,10 @@
 ///
 /// It adds no action, so a resource that only depended on a deleted one keeps running.
 
-use policy/cib: Deletion, Lowering, deletionsIn
+use policy/cib: Cib, Deletion, Lowering, deletionsIn
 use policy/ocf: taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop
 use policy/state: Resource, SchedulerState
+use cluster/migration: migratable, withoutMigrationOf
 use cluster/planner/stop-order: Relation, closureOf, lowerings
 use cluster/steps: Step, agentActionOf, probedResource, withPredecessors, withSuccessors
 
@@ -33,6 +34,21 @@ fn inFormerOrder(inout steps: map<int, Step>, work: SchedulerState) {
       steps := steps - probes - withSuccessors(steps, activationsOf(steps, created))
     }
   }
+}
+
+/// A deleted resource stops after its former dependents, and before its successors start. A dependent that migrated would stop only
+/// after those starts, so it has to move by stop and start.
+fn withoutDependentMigrations(inout cib: Cib) {
+  var barred: set<text> = {}
+  for deletion in [
+    one
+    for one in deletionsIn(cib)
+    where one.created != {}
+  ] {
+    barred :=
+      barred + { one.name for one in closureOf(deletion.awaits, lowerings(keys(deletion.operations), taskStop)) }
+  }
+  if barred != {} { cib := withoutMigrationOf(cib, barred & migratable(cib)) }
 }
 
 /// The steps of each stop and demotion. Those that a fencing implies are pseudo-actions.

@@ -66,3 +66,9 @@ test('the failed probe of a deleted resource can be cleaned up by its name', asy
   expect(violation).toBeUndefined()
   expect(log).not.toContain('there is no resource address')
 })
+
+test('the dependent of a renamed resource stops instead of migrating, so that the new name can start', async () => {
+  const { violation, log } = await replay('renamed-below-migration', 'drawn', { predict })
+  expect(violation).toBeUndefined()
+  expect(log).toContain('decided to move text-3-0 from a2 to a1')
+})
