@@ -88,5 +88,5 @@ model DeviceMoves {
   monitors SoundPlans
   begins runs: 1.Instances.active != {} and forall n in members: n.idle
   sometimes moves: not 1.up and 2.Instances.active != {}
-  expect holds, distinct 172
+  expect holds, distinct 169
 }

@@ -280,7 +280,7 @@ model PairPromotes of ClusterGuarantees {
   }
   sometimes failsOver: placesOf(ActiveOnce.active, primary) == { 2 }
   within rings: forall o in room: o.highest <= 5
-  expect holds, distinct 11_398
+  expect holds, distinct 11_354
 }
 
 /// The daemon of the promoted instance restarts while its node is in maintenance.

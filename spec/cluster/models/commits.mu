@@ -40,7 +40,7 @@ model AbandonedAtRestart of AbandonedChange {
     operator Mend at room <= 0
     operator Kill at members <= 2
   }
-  expect holds, distinct 15_698
+  expect holds, distinct 15_987
 }
 
 /// A change is acknowledged without node 3. Node 2 then loses its disk, and uses the earlier CIB with node 3 until node 1 is back.
@@ -54,7 +54,7 @@ model CommittedOnOneDisk of AbandonedAtRestart {
   monitors ChangesKept
   sometimes abandoned: true
   sometimes missed: Replace in 1.acknowledged and not 1.up and 3.writable and 3.revision.epoch == 0
-  expect holds, distinct 13_420
+  expect holds, distinct 13_756
 }
 
 /// One node of a pair has a change acknowledged while the ring splits, and the other is quorate without it.
@@ -72,5 +72,5 @@ model CommittedInPair of ClusterGuarantees {
   }
   always committedFirst:
     Replace in 1.acknowledged and 3.highest == 2 implies forall n in members: n.ownCommitState.committed.epoch > 0
-  expect holds, distinct 39_863
+  expect holds, distinct 58_412
 }

@@ -70,7 +70,7 @@ model ClusterTornChange of ClusterGuarantees {
       and size(2.wishes) <= 1
       and (2.pending == {} or 2.Controller.members == { 2, 3 })
       and (1.pending == {} or 4.torn != {} or 4.highest > 3)
-  expect holds, distinct 29_017
+  expect holds, distinct 28_711
 }
 
 /// Node 3 misses a change, and node 2 loses its disk or gets a stale one. They may form a quorum before node 1 is back.

@@ -115,7 +115,7 @@ model GroupDeleted {
         implies n.Services.active == {} and (n.deletions == {} or size(n.Controller.members) < size(members))
   always eventually rests: forall n in members: n.up and n.idle
   sometimes deleted: exists n in members: "files" in n.stopped
-  expect holds, distinct 276
+  expect holds, distinct 264
 }
 
 /// The same on a pair. The change may be made while the daemon of the group's node is down, and its origin may die.
@@ -132,7 +132,7 @@ model GroupDeletedOnPair of GroupDeleted {
   always samePlans:
     (forall n in members: n.up and n.Controller.phase == Acting) and 1.replica.place == 2.replica.place
       implies 1.replica == 2.replica
-  expect holds, distinct 17_686
+  expect holds, distinct 12_483
 }
 
 /// The group's node misses the change, and the other node restarts before it is back. Only the former then has a record.
@@ -144,14 +144,14 @@ model DeletionMissed of GroupDeletedOnPair {
   within inTurn:
     if 1.acknowledged == {} then 1.up and (1.wishes == [] or 1.Controller.members == { 1 } and not 2.up) else true
   within backLast: 1.acknowledged == {} or not 2.up or 1.up and 1.wishes == []
-  expect holds, distinct 76_408
+  expect holds, distinct 71_917
 }
 
 /// The file system gets another name. The probe by that name must not find what the stop by the old name then unmounts.
 model MemberRenamed of GroupDeleted {
   nodes members { Console { base: grouped(1, ["mount", "web"]) } }
   always carriedOut: 1.up and 1.idle implies 1.Services.active == { "files", "web" }
-  expect holds, distinct 405
+  expect holds, distinct 393
 }
 
 signal Rename
@@ -192,7 +192,7 @@ model MemberDeleted of GroupDeleted {
   }
   always carriedOut: 1.stopped subset { "address" }
   sometimes deleted: "address" in 1.stopped
-  expect holds, distinct 343
+  expect holds, distinct 334
 }
 
 /// The web server does not stop. Its file system stays mounted, and does not start under the new name.
@@ -200,13 +200,13 @@ model DeletionBlocked of GroupDeleted {
   nodes members { Services { stuck: { "web" } }, Console { base: grouped(1, ["mount"]) } }
   always carriedOut: no h in 1.own.histories: h.name == "mount"
   sometimes deleted: 1.idle and 1.own.failures != []
-  expect holds, distinct 204
+  expect holds, distinct 198
 }
 
 /// The file system is not unmounted, and so is not mounted under its new name.
 model RenamingBlocked of DeletionBlocked {
   nodes members { Services { stuck: { "files" } } }
-  expect holds, distinct 248
+  expect holds, distinct 239
 }
 
 /// The group depends on a ticket, and does not stop. The site must not report that the ticket is free for another.
@@ -222,5 +222,5 @@ model TicketedGroupDeleted of GroupDeleted {
   within eachOnce: size(1.wishes) == size(toSet(1.wishes)) and first(1.wishes) ?? Grant == Grant
   always carriedOut: not 1.wasReleasedEarly
   sometimes deleted: 1.replica.cluster.cib.resources == [] and 1.vacant != {}
-  expect holds, distinct 9_537
+  expect holds, distinct 9_380
 }

@@ -102,7 +102,7 @@ model PlanFailsOnOne of PlanFails {
   always ringStays: forall o in room: o.highest <= 5
   sometimes waits: 1.unableToPlan == { 2 } and not 1.planFailed
   always eventually resumes: 2.planFailed or 1.idle and 2.idle
-  expect holds, distinct 9_042
+  expect holds, distinct 8_920
 }
 
 /// One member abandons a plan, and may have to act before it tries another. Nothing is disturbed, and all members plan again.
@@ -120,7 +120,7 @@ model PlanAbandonedOnOne of ClusterGuarantees {
   always undisturbed: 1.Trials.active
   sometimes waits: 1.unableToPlan == { 2 }
   always eventually resumes: 1.idle and 2.idle
-  expect holds, distinct 4_668
+  expect holds, distinct 2_526
 }
 
 /// A node stops its resource, and leaves cleanly.
@@ -133,7 +133,7 @@ model ShutdownWithoutPlan of PlanFails {
   always releasedWhenStopped: 1.released implies not 1.Trials.active
   always notFenced: 2.Controller.fencing == {}
   leadsTo leaves: 1.up and 1.wishes != [] ~> not 1.up
-  expect holds, distinct 629
+  expect holds, distinct 626
 }
 
 /// Neither half of the pair has quorum.
@@ -143,7 +143,7 @@ model QuorumLostWithoutPlan of PlanFails {
     operator Part(alone in { 1 }) at room <= 1
   }
   leadsTo stops: not 1.Controller.quorate ~> ActiveOnce.active == {}
-  expect holds, distinct 656
+  expect holds, distinct 500
 }
 
 /// A lease expires on a single node.

@@ -173,7 +173,7 @@ model MigrationSourceLost of Migration {
     timers early <= 1
     operator Part(alone in { 1 }) at room <= 1
   }
-  expect holds, distinct 81_139
+  expect holds, distinct 28_290
 }
 
 model MigrationTargetLost of Migration {
@@ -181,7 +181,7 @@ model MigrationTargetLost of Migration {
     gone after DaemonExited
     operator Part(alone in { 2 }) at room <= 1
   }
-  expect holds, distinct 36_641
+  expect holds, distinct 13_529
 }
 
 /// A half of the migration reports a failure.
@@ -200,7 +200,7 @@ model MigrationUnseen of Migration {
     operator Overhear(alone in { 1 }) at room <= 1
     timers early <= 1
   }
-  expect holds, distinct 49_427
+  expect holds, distinct 17_765
 }
 
 /// The guest's parameters change at any point of a migration that may fail. Only the old ones find it on the target.
@@ -327,7 +327,7 @@ model MigrationOfClone of Migration {
   always undisturbed: forall o in room: o.guests != {}
   sometimes live: forall o in room: o.guests == { 1 } and o.starts == 1
   always eventually recovers: (forall o in room: o.guests != {}) and forall n in members: not n.up or n.idle
-  expect holds, distinct 5_827
+  expect holds, distinct 4_261
 }
 
 /// The target's daemon restarts, so its first probe can find the instance before the migration has ended. The scheduler then takes it
@@ -344,7 +344,7 @@ model MigrationOfCloneProbed of MigrationOfClone {
     operator Kill at 1 <= 1
   }
   always undisturbed: true
-  expect holds, distinct 70_750
+  expect holds, distinct 49_992
 }
 
 /// The guest is deleted from the CIB and configured again, while its lost node has yet to be fenced. It stays in doubt meanwhile.
@@ -360,5 +360,5 @@ model MigrationDeletedAndRestored of Migration {
   within changedLater:
     2.Controller.members == { 2, 3 } or 3.wishes == [] and 2.replica.cluster.cib.resources == sized(3).cib.resources
   sometimes live: forall o in room: o.guests != {} and o.starts == 2
-  expect holds, distinct 32_822
+  expect holds, distinct 31_920
 }

@@ -38,7 +38,7 @@ model OneDiskHangs of SickDiskRules {
   always storedByQuorum:
     (exists n in members: n.verdict == Written) implies size([n for n in members where n.savedCommitted > 0]) >= 2
   always eventually acknowledged: forall n in members: n.baseEpoch == None or n.verdict == Written
-  expect holds
+  expect holds, distinct 1_539
 }
 
 /// At any moment the writer is cut off, and a daemon restarts with whatever its disk has.
@@ -51,7 +51,7 @@ model QuorumOfDisks of SickDiskRules {
     operator Kill at { 2, 3 } <= 1
   }
   sometimes withoutWriter: 1.verdict == Written and 2.up and 2.writable and 2.replicas == { 2, 3 }
-  expect holds
+  expect holds, distinct 62_627
 }
 
 /// The second disk of a pair hangs, and its node reports that at any time.
@@ -66,7 +66,7 @@ model PairWithSickDisk of SickDiskRules {
   always twoCopies: (exists n in members: n.verdict == Written) implies 2.diskCondition != Healthy
   always eventually acknowledged:
     2.diskCondition == Healthy or forall n in members: n.baseEpoch == None or n.verdict == Written
-  expect holds
+  expect holds, distinct 651
 }
 
 /// The disks of two nodes in three fail at any time.
@@ -81,7 +81,7 @@ model TwoDisksFail of SickDiskRules {
   always refusedHadNoEffect: 1.verdict == Refused implies forall n in members: n.authors == []
   sometimes refused: 1.verdict == Refused
   sometimes unconfirmed: 1.verdict == Unconfirmed
-  expect holds
+  expect holds, distinct 1_477
 }
 
 /// A node is cut off with a change that only its disk has, and that disk is then full for a moment.
@@ -93,5 +93,5 @@ model LoneNodeSaves of SickDiskRules {
     operator DiskChanged(full in { true, false }) at { 1 } <= 2
   }
   always committedWithQuorum: 1.ownCommitState.committed.epoch == 0
-  expect holds
+  expect holds, distinct 1_374
 }

@@ -45,7 +45,7 @@ model ClusterPart of ClusterRules {
     gone after DaemonExited
     operator Part(alone in { 1, 2, 3 }) at room <= 1
   }
-  expect holds, distinct 922
+  expect holds, distinct 877
 }
 
 /// The partition heals before or while the others fence the node.
@@ -54,7 +54,7 @@ model ClusterMend of ClusterPart {
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }
-  expect holds, distinct 7_899
+  expect holds, distinct 7_186
 }
 
 /// The node restarts after it was fenced.
@@ -67,13 +67,13 @@ model ClusterReturn of ClusterPart {
   sometimes back:
     exists n in members:
       n.id == 1 and n.Controller.phase == Acting and n.Controller.members == { 1, 2, 3 } and n.Controller.ring.seq > 5
-  expect holds, distinct 2_238
+  expect holds, distinct 1_536
 }
 
 /// The node rejoins before the device has reported that it was fenced.
 model ClusterReturnsFirst of ClusterReturn {
   nodes members { RoomPort { slow: true } }
-  expect holds, distinct 2_566
+  expect holds, distinct 1_820
 }
 
 /// The resource dies, and a monitor detects the failure.

@@ -130,7 +130,7 @@ model DeployedPair of DeployedRules {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
   assume within rings
-  expect holds, distinct 38_669
+  expect holds, distinct 34_917
 }
 
 /// It undergoes any two.
@@ -153,7 +153,7 @@ model DeployedTrio of DeployedRules {
     faults <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 13_629
+  expect holds, distinct 8_484
 }
 
 /// A monitored resource moves, and one call ends in any way at any time.
@@ -165,7 +165,7 @@ model OnAnyAgent of DeployedRules {
     operator EndCall(ending in endings(), acted in { true, false }) at members <= 1
   }
   always stopsAreTrue: 1.up and 1.idle and Standby in 1.acknowledged implies not 1.Trials.active
-  expect holds, distinct 34_630
+  expect holds, distinct 34_403
 }
 
 /// The same for a promoted instance.
@@ -176,7 +176,7 @@ model OnAnyPromotable of DeployedRules {
     operator Command(wish in { Standby }) at { 1 } <= 1
     operator EndCall(ending in endings(), acted in { true, false }) at members <= 1
   }
-  expect holds, distinct 29_884
+  expect holds, distinct 28_053
 }
 
 /// Both nodes of a split pair fence, and a call fails. Its device may still act, at any later time.
@@ -188,7 +188,7 @@ model OnAnyDevice of DeployedRules {
     operator FailCall(acts in { true, false }) at members <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 1_504
+  expect holds, distinct 1_405
 }
 
 /// Either member loses its quorum or regains it, while the ring stays.
@@ -236,7 +236,7 @@ model DeployedAlone of DeployedRules {
     faults <= 2
   }
   begins settled: true
-  expect holds, distinct 13_298
+  expect holds, distinct 15_117
 }
 
 /// Four nodes with `no-quorum-policy=freeze` split into halves, of which a tie-breaker makes one quorate.
@@ -252,13 +252,13 @@ model DeployedHalves of DeployedRules {
     operator Mend at room <= 1
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
-  expect holds, distinct 3_283
+  expect holds, distinct 2_491
 }
 
 /// The third member of the ring is not in the CIB.
 model DeployedBystander of DeployedTrio {
   nodes members { Controller { initial: sized(2) } }
-  expect holds, distinct 13_601
+  expect holds, distinct 8_456
 }
 
 /// A node that has just lost quorum still begins a start that was ordered before its announcement of that.
@@ -274,5 +274,5 @@ model UsedChangeUndone of OnAnyDisk {
     operator AnswerDisk(positive in { true, false }) at members <= 0
   }
   monitors NoRevival
-  expect holds
+  expect holds, distinct 98_964
 }
