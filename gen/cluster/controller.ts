@@ -707,7 +707,7 @@ export interface ControllerState {
    * Local. For each node, the sequence number of the last ring on which it may have started a resource (see `cluster/peers`).
    */
   readonly seen: SortedMap<NodeId, number>
-  /** Replicated. */
+  /** Replicated. The deleted resources that may still be active. */
   readonly deletions: SortedSet<Deletion>
   /** Replicated. This member's copy of the CIB with status. */
   readonly replica: Replica

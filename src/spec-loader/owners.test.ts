@@ -17,7 +17,7 @@ const withInout = sources.flatMap(({ text }) => [...text.matchAll(/fn (\w+)\([^)
 function assigns(text, name) {
   const code = text.replace(/\/\/.*/g, '')
   const assignment = String.raw`(?<![\w.])${name}(?:\[.*?\]|\.\w+)* :=`
-  const argument = String.raw`\b(?:${withInout.join('|')})\(\s*${name}\b`
+  const argument = String.raw`(?:^|[{>\n])\s*(?:${withInout.join('|')})\(\s*${name}\b`
   return new RegExp(`${assignment}|${argument}`).test(code)
 }
 

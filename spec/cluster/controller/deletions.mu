@@ -9,7 +9,7 @@ use cluster/versions: deletionProtocol, successorsProtocol
 
 part of Controller {
   durable {
-    /// Replicated.
+    /// Replicated. The deleted resources that may still be active.
     deletions: set<Deletion> = {}
   }
 

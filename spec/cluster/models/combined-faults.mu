@@ -71,7 +71,7 @@ model PairFaults of ClusterGuarantees {
 /// A pair undergoes any three of them.
 model PairThreeFaults of PairFaults {
   world { faults <= 3 }
-  expect holds, distinct 641_456
+  expect holds, distinct 646_424
 }
 
 /// A pair undergoes any four, and may lose its token as well.
@@ -80,7 +80,7 @@ model PairFourFaults of PairFaults {
     operator LoseToken(node in { 1 }) at room <= 1
     faults <= 4
   }
-  expect holds, distinct 4_327_331
+  expect holds, distinct 4_360_049
 }
 
 /// Three nodes undergo any two faults and commands.
@@ -98,13 +98,13 @@ model ClusterFaults of ClusterGuarantees {
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
   assume within rings
-  expect holds, distinct 289_048
+  expect holds, distinct 273_339
 }
 
 /// Three nodes undergo any three.
 model ClusterThreeFaults of ClusterFaults {
   world { faults <= 3 }
-  expect holds, distinct 2_490_560
+  expect holds, distinct 2_375_395
 }
 
 /// A lost token forms the ring again at any moment of a move, and a message may be delivered in the transitional configuration.
@@ -134,7 +134,7 @@ model PairBootsAlone of PairFaults {
   }
   always eventually recovers: true
   within rings: forall o in room: o.highest <= 6
-  expect holds, distinct 916_579
+  expect holds, distinct 899_595
 }
 
 /// Each node has one probe or start at a time, and two resources to probe.

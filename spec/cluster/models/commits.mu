@@ -28,7 +28,7 @@ model AbandonedChange of ClusterGuarantees {
   }
   monitors ChangesKept, NoRevival
   sometimes abandoned: 1.withAbandonedChanges == { 1 }
-  expect holds, distinct 135_509
+  expect holds, distinct 235_126
 }
 
 /// Two daemons are killed during a change or after it, and have to learn from their disks which revision was used.

@@ -60,7 +60,7 @@ model DiskFills {
   sometimes written: 1.verdict == Written
   sometimes refused: 1.verdict == Refused
   sometimes onlyInMemory: 2.behind and 1.verdict == Unconfirmed
-  expect holds, distinct 177_489
+  expect holds, distinct 487_569
 }
 
 /// The disk of node 2 is full from the start, and no node has noticed.

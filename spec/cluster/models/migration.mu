@@ -225,7 +225,7 @@ model MigrationRedefinedSourceLost of MigrationRedefined {
   }
   always changeApplied:
     (forall n in members: not n.up or n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
-  expect holds, distinct 694_756
+  expect holds, distinct 365_851
 }
 
 /// The parameters change after a migration that only the source knows of, so only a repeated probe can find the guest.
@@ -236,7 +236,7 @@ model MigrationRedefinedUnseen of MigrationRedefinedSourceLost {
     timers early <= 1
   }
   within changedLater: 3.wishes == [] or 3.Controller.members == { 2, 3 }
-  expect holds, distinct 141_072
+  expect holds, distinct 57_957
 }
 
 /// The guest, and an address that is ordered after it. Both start on node 1.

@@ -130,7 +130,7 @@ model ClusterOrders {
         and b.Controller.ring.seq >= a.Controller.ring.seq
         implies "shop" in keys(b.replica.cluster.cib.tickets)
   sometimes grants: forall n in members: "shop" in keys(n.replica.cluster.cib.tickets)
-  expect holds, distinct 444_613
+  expect holds, distinct 443_053
 }
 
 /// A member that missed a change of the CIB receives the result of a failed start before it has the new CIB.

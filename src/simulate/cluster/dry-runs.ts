@@ -116,9 +116,10 @@ export function watchDryRuns(
     unanswered++
     try {
       if (previewed) await preview(machine, previewed)
+      const source = clusterAt(machine)?.source
       const answer = await request(world, machine, 'node', body)
       // The dry run then says "No change", and shows the plan of the next recheck. With some CIBs, every plan restarts a resource.
-      if ((answer as Pick<Prediction, 'warnings'> | null)?.warnings?.includes('the patch changes nothing'))
+      if (previewed && previewed.do !== 'resources-cleanup' && clusterAt(machine)?.source === source)
         tell({ kind: 'Interfered' })
       return answer
     } catch (error) {

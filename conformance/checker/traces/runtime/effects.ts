@@ -49,7 +49,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   ],
   'the files beside the state': [
     'SaveCib', 'FirstCib', 'RemoteStarted', 'StateSetAside', 'Superseded', 'Discarded', 'Loaded', 'Reconfigured',
-    'ConfirmationDecided',
+    'ConfirmationDecided', 'ResetUnproven', 'StateMayBeOutdated', 'ActiveSinceBoot',
   ],
   "a ticket's handler": [
     'RunHandler', 'KillHandler',

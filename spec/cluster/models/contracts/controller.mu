@@ -136,7 +136,7 @@ model DeployedPair of DeployedRules {
 /// It undergoes any two.
 model DeployedPairTwice of DeployedPair {
   world { faults <= 2 }
-  expect holds, distinct 1_269_700
+  expect holds, distinct 1_155_640
 }
 
 /// One of three nodes loses its power, or is cut off.
@@ -214,7 +214,7 @@ model OnAnyDisk of DeployedRules {
   within rings: forall o in room: o.highest <= 4
   always acknowledgedIsSaved:
     Replace in 1.acknowledged and 3.highest == 2 implies forall n in members: n.savedCommitted > 0
-  expect holds, distinct 401_526
+  expect holds, distinct 791_172
 }
 
 /// A single node undergoes any two faults and commands, from its first start with an empty store.
