@@ -314,7 +314,10 @@ export function keptIn(file2: NodelistFile): SortedMap<NodeId, string> {
   )
 }
 
-/** The nodes that a reload would rename although they may run resources. Such a reload is refused. */
+/**
+ * The nodes that a reload would rename although they may run resources. Such a reload is refused. A partition without quorum may have
+ * missed the removal of a node that its own file no longer lists, and it can learn of that only by admitting the id's next holder.
+ */
 export function renamedWhileActive(
   cib: NodeMapping,
   roster: Roster,
@@ -323,7 +326,7 @@ export function renamedWhileActive(
 ): SortedSet<NodeId> {
   return only(
     without(misnamed(cib, after), without(roster.gone, roster.active)),
-    n => !same(get(before2, n), get(after, n)),
+    n => !same(get(before2, n), get(after, n)) && (roster.quorate || has(before2, n)),
   )
 }
 
@@ -333,18 +336,18 @@ export function renamedWhileActive(
 export function builtInBlock(entry: NodeEntry): number {
   return first(
     new List<number>(
-      indices(entry.permanent).items.filter(i => has(itemAt(entry.permanent, i, '137:64').values, '#uname')),
+      indices(entry.permanent).items.filter(i => has(itemAt(entry.permanent, i, '142:64').values, '#uname')),
     ),
   ) ??
     0
 }
 
 export function builtInsOf(entry: NodeEntry): SortedMap<string, Value> {
-  return itemAt(entry.permanent, builtInBlock(entry), '138:53').values
+  return itemAt(entry.permanent, builtInBlock(entry), '143:53').values
 }
 
 export function keyOf(entry: NodeEntry): string {
-  return valueAt(builtInsOf(entry), '#uname', '139:36').text
+  return valueAt(builtInsOf(entry), '#uname', '144:36').text
 }
 
 /**
@@ -359,19 +362,19 @@ export function writtenName(entry: NodeEntry): string {
  */
 export function entriesByNode(cib: NodeMapping, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, number> {
   const byKey = mapOf<string, number>(
-    indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '146:23')), h] as const),
+    indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '151:23')), h] as const),
   )
   const listed = setOf<string>(names.values.map(one => one.key))
   let places: SortedMap<NodeId, number> = mapOf<NodeId, number>(
     pairs(names).filter(
       ([n, one2]) => has(byKey, one2.key) &&
-        isSatellite(itemAt(cib.nodes, valueAt(byKey, one2.key, '151:54'), '151:44')) === one2.satellite
-    ).map(([n, one2]) => [n, valueAt(byKey, one2.key, '149:8')] as const),
+        isSatellite(itemAt(cib.nodes, valueAt(byKey, one2.key, '156:54'), '156:44')) === one2.satellite
+    ).map(([n, one2]) => [n, valueAt(byKey, one2.key, '154:8')] as const),
   )
   for (const [n2, h2] of pairs(dropKeys(cib.hosts, keysOf(places)))) {
     const sameKind = !has(names, n2) ||
-      valueAt(names, n2, '154:38').satellite === isSatellite(itemAt(cib.nodes, h2, '154:72'))
-    if (sameKind && !has(listed, keyOf(itemAt(cib.nodes, h2, '155:27'))) && !includes(valuesOf(places), h2)) {
+      valueAt(names, n2, '159:38').satellite === isSatellite(itemAt(cib.nodes, h2, '159:72'))
+    if (sameKind && !has(listed, keyOf(itemAt(cib.nodes, h2, '160:27'))) && !includes(valuesOf(places), h2)) {
       places = put(places, n2, h2)
     }
   }
@@ -388,22 +391,22 @@ export function reconciled(
   required: SortedSet<NodeId>,
 ): NodeMapping {
   const places = entriesByNode(cib, names)
-  let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '164:22'))
+  let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '169:22'))
   for (const [n, one] of pairs(keepKeys(names, union(union(keysOf(places), keysOf(cib.hosts)), required)))) {
     if (!has(places, n)) {
       entries = put(entries, n, renamed(blankEntry(cib.nodes, one.satellite), one))
     } else if (get(cib.hosts, n) !== get(places, n) ||
-      !one.unnamed && valueAt(entries, n, '168:74').name !== one.name) {
-      entries = put(entries, n, renamed(valueAt(entries, n, '169:29'), one))
+      !one.unnamed && valueAt(entries, n, '173:74').name !== one.name) {
+      entries = put(entries, n, renamed(valueAt(entries, n, '174:29'), one))
     }
   }
-  if (size(entries) === size(cib.nodes) && same(entries, mapValues(cib.hosts, h2 => itemAt(cib.nodes, h2, '172:59')))) {
+  if (size(entries) === size(cib.nodes) && same(entries, mapValues(cib.hosts, h2 => itemAt(cib.nodes, h2, '177:59')))) {
     return cib
   }
   const order = new List<NodeId>(sortBy(pairs(entries), ([n2, entry]) => [keyOf(entry)]).map(([n2, entry]) => n2))
   return NodeMapping$({
-    nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '176:30'))),
-    hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '176:67'), h3] as const)),
+    nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '181:30'))),
+    hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '181:67'), h3] as const)),
   })
 }
 
@@ -414,7 +417,7 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
     permanent: replaceAt(
       entry.permanent,
       block,
-      alter(itemAt(entry.permanent, block, '182:3'), {
+      alter(itemAt(entry.permanent, block, '187:3'), {
         values: merge(
           builtInsOf(given2),
           mapOf<string, Value>(
@@ -422,7 +425,7 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
           ),
         ),
       }),
-      '182:3',
+      '187:3',
     ),
   })
   return entry

@@ -128,9 +128,14 @@ fn withKept(names: NodeNames, kept: KeptNames): NodeNames =
 /// The names that yield to those of the CIB, as a member has marked them in its file.
 fn keptIn(file: NodelistFile): KeptNames = { n: one.name for n, one in file.names where one.unnamed }
 
-/// The nodes that a reload would rename although they may run resources. Such a reload is refused.
+/// The nodes that a reload would rename although they may run resources. Such a reload is refused. A partition without quorum may have
+/// missed the removal of a node that its own file no longer lists, and it can learn of that only by admitting the id's next holder.
 fn renamedWhileActive(cib: NodeMapping, roster: Roster, before: NodeNames, after: NodeNames): set<Node> =
-  { n for n in misnamed(cib, after) - (roster.gone - roster.active) where get(before, n) != get(after, n) }
+  {
+    n
+    for n in misnamed(cib, after) - (roster.gone - roster.active)
+    where get(before, n) != get(after, n) and (roster.quorate or n in before)
+  }
 
 /// The block of a node's attributes with those that the scheduler defines. The block of a standby by command precedes it.
 fn builtInBlock(entry: NodeEntry): int =

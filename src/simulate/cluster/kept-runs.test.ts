@@ -72,3 +72,9 @@ test('the dependent of a renamed resource stops instead of migrating, so that th
   expect(violation).toBeUndefined()
   expect(log).toContain('decided to move text-3-0 from a2 to a1')
 })
+
+test('a node that was cut off while an id changed hands accepts the new nodelist, and joins', async () => {
+  const { violation, log } = await replay('id-reused-in-partition', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/partition around a4.*a4: 10.0.1.1 \(node 1\) has joined/s)
+})
