@@ -123,13 +123,18 @@ export function finishMemberChange(world: World, overdue: boolean): boolean {
   // The operator may have deleted the resource of a floating member.
   if (!listed.every(membersAt)) return true
   // A member that has refused the reload takes the file at its next start.
-  const refusing = listed.filter(
-    one => membersAt(one)?.pending === null && votersAt(world, one).some(voter => !listed.includes(voter)),
-  )
+  const refusing = listed.filter(one => !hasTakenFile(world, one))
   for (const host of outdated.length === 0 ? refusing : []) editMembers(world, host, { subject, action: 'restart' })
   const waiting = listed.find(one => refusing.includes(one) || membersAt(one)?.pending !== null)
   if (waiting && overdue) violate(world, 'membersChange', `${waiting.name} still waits: ${membersAt(waiting)?.pending}`)
   return overdue || (outdated.length === 0 && !waiting)
+}
+
+function hasTakenFile(world: World, host: Machine): boolean {
+  const running = memberOf(host).processes.get('booth')?.host
+  const taken = running && viewOf(running).members.settings.members
+  const { members } = fileAt(world, host)
+  return taken?.size === members.length && members.every(one => taken.has(one.id as NodeId))
 }
 
 function membersAt(host: Machine): MembersStatus | undefined {
