@@ -8,7 +8,7 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/gate: ActivationRefused
 use cluster/leases: Leases
-use cluster/messages: Announced, noKnowledge
+use cluster/messages: Announced
 use cluster/outcomes: AgentResult, Job
 use cluster/properties: ActiveOnce, SoundPlans
 use cluster/replication: Replicator
@@ -119,7 +119,8 @@ model FrozenNewcomer of ClusterGuarantees {
 /// The members exchange their records of roles, as daemons do, with races between all messages.
 model PairCarriesRoles of PairPromotes {
   nodes members { Controller { carriesRoles: true } }
-  sometimes reported: exists n in members: exists m, known in n.knowledge: m != n.id and known.roles != noKnowledge.roles
+  sometimes reported:
+    exists n in members: n.Controller.phase == Waiting and size(n.Controller.members) == 2 and n.roleReport.roles != {}
   expect holds
 }
 
