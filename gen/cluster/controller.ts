@@ -398,6 +398,7 @@ import {
 } from '../cluster/steps.ts'
 import {
   dependencies,
+  dependentsOfAll,
   isVacated,
   mayHave,
   mayRunWithoutTicket,
@@ -795,6 +796,8 @@ export interface ControllerState {
   readonly rebooting: SortedMap<NodeId, number>
   /** Replicated. The latest transient attributes from `AttributesChanged`. */
   readonly attributes: SortedMap<NodeId, SortedMap<string, AttributeValue>>
+  /** Replicated. The granted tickets whose lease may have ended (see `cluster/leases`). */
+  readonly doubtedTickets: SortedSet<string>
   /** Replicated. The node id of each host that is a satellite. */
   readonly remotes: SortedMap<number, NodeId>
   /** Replicated. Transitions are suspended until `Proceed`, because the state of some satellites is not settled. */
@@ -962,6 +965,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     vacant: emptyMap<string, boolean>(),
     rebooting: emptyMap<NodeId, number>(),
     attributes: emptyMap<NodeId, SortedMap<string, AttributeValue>>(),
+    doubtedTickets: emptySet<string>(),
     remotes: emptyMap<number, NodeId>(),
     held: false,
     unheard: emptySet<NodeId>(),
@@ -1041,6 +1045,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     vacant: state.vacant,
     rebooting: state.rebooting,
     attributes: state.attributes,
+    doubtedTickets: state.doubtedTickets,
     remotes: state.remotes,
     held: state.held,
     unheard: state.unheard,
@@ -1305,14 +1310,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(350, alter(state.replica, { cluster }))
+  state.replica = x.wrote(351, alter(state.replica, { cluster }))
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   reportDroppedRoles(x, protocol)
-  state.ringProtocol = x.wrote(351, protocol)
+  state.ringProtocol = x.wrote(352, protocol)
 }
 
 /**
@@ -1323,15 +1328,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(352, emptySet<NodeId>())
+  state.members = x.wrote(353, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(353, installed)
-  state.members = x.wrote(354, all)
+  state.ring = x.wrote(354, installed)
+  state.members = x.wrote(355, all)
 }
 
 /**
@@ -1347,7 +1352,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(355, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(356, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1360,9 +1365,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(356, now !== state.quorate)) return x.refuse(356) // the value is unchanged
-  state.quorate = x.wrote(357, now)
-  if (x.asked(358, has(keysOf(state.reports), self))) {
+  if (!x.asked(357, now !== state.quorate)) return x.refuse(357) // the value is unchanged
+  state.quorate = x.wrote(358, now)
+  if (x.asked(359, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1372,9 +1377,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    359,
+    360,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
-  )) return x.refuse(359)
+  )) return x.refuse(360)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1382,11 +1387,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(360, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(360)
-  state.unsavedSighting = x.wrote(361, null)
-  if (x.asked(362, state.reportAwaitsSave)) {
+  if (!x.asked(361, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(361)
+  state.unsavedSighting = x.wrote(362, null)
+  if (x.asked(363, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(363, state.quorumAwaitsSave)) {
+  } else if (x.asked(364, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1394,8 +1399,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(364, !established)) {
-    state.seen = x.wrote(365, emptyMap<NodeId, number>())
+  if (x.asked(365, !established)) {
+    state.seen = x.wrote(366, emptyMap<NodeId, number>())
   }
 }
 
@@ -1406,11 +1411,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    366,
+    367,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    367,
+    368,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1418,7 +1423,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(368, true)
+  state.mayBeOutdated = x.wrote(369, true)
 }
 
 /**
@@ -1429,50 +1434,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(369, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(370, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(370, same(theirs2, state.ring))) {
+      if (x.asked(371, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(371, has(keysOf(state.reports), from2))) {
+      if (x.asked(372, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(372, has(keysOf(state.reports), from2))) {
+      if (x.asked(373, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(373, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(374, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(374, same(theirs3, state.ring))) {
+      if (x.asked(375, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(375, same(theirs4, state.ring))) {
-        if (x.asked(376, fencer === self)) {
+      if (x.asked(376, same(theirs4, state.ring))) {
+        if (x.asked(377, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1480,7 +1485,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(377, has(keysOf(state.reports), from2))) {
+      if (x.asked(378, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1508,27 +1513,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(378, done2)) {
+      if (x.asked(379, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(379, holdsUpDeadMan(x, node2))) {
+      if (x.asked(380, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(380, done3)) {
+      if (x.asked(381, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(381, !state.unfencingFailed)) {
+      if (x.asked(382, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1540,7 +1545,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(382, has(keysOf(state.reports), from2))) {
+      if (x.asked(383, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1548,15 +1553,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(383, same(theirs, state.ring))) {
+      if (x.asked(384, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(384, same(theirs2, state.ring))) {
-        if (x.asked(385, fencer === self)) {
+      if (x.asked(385, same(theirs2, state.ring))) {
+        if (x.asked(386, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1564,7 +1569,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(386, has(keysOf(state.reports), from2))) {
+      if (x.asked(387, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1576,14 +1581,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(387, same(theirs3, state.ring))) {
+      if (x.asked(388, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(388, same(theirs4, state.ring))) {
+      if (x.asked(389, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1594,7 +1599,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(389, same(theirs5, state.ring))) {
+      if (x.asked(390, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1621,14 +1626,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(390, probes)
-  state.survived = x.wrote(391, sameBoot)
+  state.inherited = x.wrote(391, probes)
+  state.survived = x.wrote(392, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(392, true)
+  state.resetUnproven = x.wrote(393, true)
   doubtOwnRoles(x)
 }
 
@@ -1640,12 +1645,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    393,
+    394,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(393)
-  state.own = x.wrote(394, afterResult(x, state.own, job, ending))
+  )) return x.refuse(394)
+  state.own = x.wrote(395, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1655,32 +1660,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(395, done2 && action !== 'on')) {
-    state.fenced = x.wrote(396, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(396, done2 && action !== 'on')) {
+    state.fenced = x.wrote(397, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(397, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(398, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(398, has(state.rebooting, node) && has(state.members, node))) return x.refuse(398)
+  if (!x.asked(399, has(state.rebooting, node) && has(state.members, node))) return x.refuse(399)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(399, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(400, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(400, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(401, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1702,18 +1707,18 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(401, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(402, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:29:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:31:9'),
         )
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(402, !has(online(x), node2))) {
+      if (x.asked(403, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1725,14 +1730,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(403, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(404, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(404, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(405, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1752,20 +1757,22 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(405, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(406, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
 /** spec/cluster/controller/requests.mu */
-function onTicketsChanged(x: ControllerWork, { tickets, timed }: TicketsChanged): void {
+function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }: TicketsChanged): void {
   const { state } = x
   noteGrants(x, timed)
-  if (x.asked(406, !same(tickets, state.replica.cluster.cib.tickets))) {
+  const isRenewed = !subset(state.doubtedTickets, unsure)
+  state.doubtedTickets = x.wrote(407, unsure)
+  if (x.asked(408, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(407, state.phase === 'Acting')) {
+  if (x.asked(409, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1773,11 +1780,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed }: TicketsChanged)
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(408, !same(written, state.attributes))) return x.refuse(408) // nothing has changed
+  if (!x.asked(410, !same(written, state.attributes))) return x.refuse(410) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(409, written)
+  state.attributes = x.wrote(411, written)
   // the first transition on this ring will use them
-  if (!x.asked(410, state.phase === 'Acting')) return x.refuse(410)
+  if (!x.asked(412, state.phase === 'Acting')) return x.refuse(412)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1816,7 +1823,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(411, true)
+  state.held = x.wrote(413, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1827,15 +1834,15 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(412, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(412)
+  if (!x.asked(414, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(414)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:86:13')
-  if (x.asked(413, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(415, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:91:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      414,
+      416,
       hostOf(
         valueAt(
           state.steps,
@@ -1848,7 +1855,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(415, true)
+  state.held = x.wrote(417, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1871,12 +1878,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(416, state.held || !same(without2, state.unheard))) return x.refuse(416)
-  if (x.asked(417, !same(without2, state.unheard))) {
+  if (!x.asked(418, state.held || !same(without2, state.unheard))) return x.refuse(418)
+  if (x.asked(419, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(418, false)
-  state.unheard = x.wrote(419, without2)
+  state.held = x.wrote(420, false)
+  state.unheard = x.wrote(421, without2)
   afterEvent(x)
 }
 
@@ -1884,7 +1891,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(420, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(420)
+  if (!x.asked(422, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(422)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1897,7 +1904,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(421, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(423, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1910,7 +1917,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(422, id === shutdownBarrierId)) return x.refuse(422) // the answer is for the runtime
+  if (!x.asked(424, id === shutdownBarrierId)) return x.refuse(424) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1918,7 +1925,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(423, state.phase === 'Acting')) {
+  if (x.asked(425, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1927,12 +1934,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(424, state.phase === 'Acting' && self === senior(x))) return x.refuse(424)
+  if (!x.asked(426, state.phase === 'Acting' && self === senior(x))) return x.refuse(426)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    425,
+    427,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1941,15 +1948,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(426, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(428, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    427,
+    429,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(427)
+  )) return x.refuse(429)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1982,23 +1989,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(428, sendsTicks(x))) return x.refuse(428) // another member keeps the time
+  if (!x.asked(430, sendsTicks(x))) return x.refuse(430) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(429, state.phase === 'Acting')) return x.refuse(429) // a new ring gets a transition anyway
+  if (!x.asked(431, state.phase === 'Acting')) return x.refuse(431) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(430, size(instances) !== 0)) return x.refuse(430) // nothing was left active
+  if (!x.asked(432, size(instances) !== 0)) return x.refuse(432) // nothing was left active
   state.roles = x.wrote(
-    431,
+    433,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2006,7 +2013,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(432, state.dissenter !== null)) {
+  if (x.asked(434, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2015,10 +2022,10 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(433, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(433)
-  state.delayedPlan = x.wrote(434, 'PatientPlan')
+  if (!x.asked(435, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(435)
+  state.delayedPlan = x.wrote(436, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(435, usesTickets || afterHalt)) {
+  if (x.asked(437, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2027,9 +2034,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(436, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(438, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(437, usesTickets)) {
+  } else if (x.asked(439, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2037,17 +2044,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(438, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(439, null)
+  if (x.asked(440, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(441, null)
   }
-  state.delayedPlan = x.wrote(440, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(442, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(441, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(443, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2065,14 +2072,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(442, 'HungPlan')
+  state.abandonedFor = x.wrote(444, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(443, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(445, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:102:54'))
   }
 }
@@ -3241,7 +3248,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:94:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:100:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       noteProbed(x, h, job)
@@ -3276,22 +3283,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       143,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:126:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:132:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:127:36'),
-        'spec/cluster/controller/requests.mu:127:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:133:36'),
+        'spec/cluster/controller/requests.mu:133:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:129:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:135:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:128:9',
+          'spec/cluster/controller/requests.mu:134:9',
         ),
       })
     } else if (x.asked(144, has(keysOf(state.reports), n))) {
@@ -3300,10 +3307,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:133:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:133:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:139:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:139:48').own,
           ),
-          'spec/cluster/controller/requests.mu:133:9',
+          'spec/cluster/controller/requests.mu:139:9',
         ),
       })
     }
@@ -3316,7 +3323,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:138:50')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:144:50')] as const
           ),
         ),
       ),
@@ -3712,14 +3719,20 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
             ([n, h]) => itemAt(
               state.replica.cluster.cib.nodes,
               h,
-              'spec/cluster/controller/activation.mu:50:57',
+              'spec/cluster/controller/activation.mu:51:57',
             ).name ===
               route.target
           ).map(([n, h]) => n),
         ),
-        'spec/cluster/controller/activation.mu:50:9',
+        'spec/cluster/controller/activation.mu:51:9',
       )
     : node
+  if (x.asked(192, isActivation(job) && awaitsRenewal(x, job))) {
+    if (id !== null) {
+      dropStep(x, id)
+    } else {}
+    return false
+  }
   const isGated = state.ringProtocol >= gateProtocol
   const refusal = isGated && isActivation(job) ? refusalOf(gateView(x), node, job, target) : null
   if (refusal !== null) {
@@ -3729,8 +3742,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(192, isGated)) {
-    state.memory = x.wrote(193, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(193, isGated)) {
+    state.memory = x.wrote(194, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3739,7 +3752,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(194, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(195, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3753,22 +3766,28 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
 }
 
 /**
- * Removes a refused step and those that wait for it. The rest of the transition continues.
+ * Removes a step and those that wait for it. The rest of the transition continues.
  * (spec/cluster/controller/activation.mu)
  */
-function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
+function dropStep(x: ControllerWork, id: number): void {
   const { state } = x
-  state.refusals = x.wrote(195, append(state.refusals, action))
   replaceSteps(
     x,
     dropKeys(
       state.steps,
       only(
         withSuccessors(state.steps, setOf<number>([id])),
-        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:78:91').begun,
+        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:89:91').begun,
       ),
     ),
   )
+}
+
+/** spec/cluster/controller/activation.mu */
+function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
+  const { state } = x
+  state.refusals = x.wrote(196, append(state.refusals, action))
+  dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
 
@@ -3780,23 +3799,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    196,
-    isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:86:44') : 0,
+    197,
+    isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:101:44') : 0,
   )
-  state.refusals = x.wrote(197, List.of<RefusedAction>())
+  state.refusals = x.wrote(198, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(198, now)
+  state.memory = x.wrote(199, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    199,
+    200,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3810,20 +3829,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(200, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(201, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(201, nodes)
+  state.neverQuorate = x.wrote(202, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(202, true)
-  state.neverQuorate = x.wrote(203, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(203, true)
+  state.neverQuorate = x.wrote(204, emptySet<NodeId>())
 }
 
 /**
@@ -3833,10 +3852,10 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(204, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(205, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:107:20'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:122:20'),
     job,
     null,
   )
@@ -3845,15 +3864,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(205, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(206, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    206,
+    207,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(207, target !== node)) {
-    state.roles = x.wrote(208, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(208, target !== node)) {
+    state.roles = x.wrote(209, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3863,14 +3882,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:43:13')
   // the result changes no role
   if (!x.asked(
-    209,
+    210,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:44:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    210,
+    211,
     setRecord(
       state.roles,
       node,
@@ -3889,10 +3908,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(211, history.class !== 'stonith')) {
+      if (x.asked(212, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          212,
+          213,
           setRecord(
             state.roles,
             n,
@@ -3913,25 +3932,25 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(213, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(214, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(214, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(215, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(215, true)
+  state.mayHaveForgotten = x.wrote(216, true)
 }
 
 /** spec/cluster/controller/roles.mu */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(216, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(217, state.ringProtocol >= rolesProtocol)) {
     const reported = mapValues(state.knowledge, known => known.roles)
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
@@ -3954,16 +3973,16 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(217, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(218, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(218, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(219, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    219,
+    220,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(220, false)
+    state.mayHaveForgotten = x.wrote(221, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -3972,14 +3991,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(221, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(222, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(222, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(223, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(223, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(224, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3999,18 +4018,18 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  if (x.asked(224, state.ringProtocol >= successorsProtocol)) {
-    state.deletions = x.wrote(225, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  if (x.asked(225, state.ringProtocol >= successorsProtocol)) {
+    state.deletions = x.wrote(226, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
   }
-  state.deletions = x.wrote(226, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(227, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(227, size(known) !== 0)) {
-    state.deletions = x.wrote(228, union(state.deletions, known))
+  if (x.asked(228, size(known) !== 0)) {
+    state.deletions = x.wrote(229, union(state.deletions, known))
   }
 }
 
@@ -4020,19 +4039,19 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(229, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(230, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.ringProtocol >= deletionProtocol ? state.deletions : emptySet<Deletion>())
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(230, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(231, size(state.deletions) !== 0)) return // no deletion is in progress
   let unprobed: SortedSet<string> = emptySet<string>()
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(231, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(232, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4043,12 +4062,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(232, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(233, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(233, isFallback)) {
+  if (x.asked(234, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4057,7 +4076,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    234,
+    235,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4070,10 +4089,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(235, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(236, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(236, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(237, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      237,
+      238,
       put(
         state.expectedDigests,
         from2,
@@ -4081,7 +4100,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(238, from2)
+    state.dissenter = x.wrote(239, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:47:7'))
@@ -4091,15 +4110,15 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(239, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(240, false)
+  if (x.asked(240, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(241, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(241, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(242, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(242, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(243, true)
+  if (x.asked(243, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(244, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4108,15 +4127,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(244, true)
+    state.planFailed = x.wrote(245, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(245, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(246, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(246, false)
-    if (x.asked(247, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(247, false)
+    if (x.asked(248, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4126,23 +4145,23 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(248, isFallback)
+  state.followsFallback = x.wrote(249, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(249, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(250, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    250,
+    251,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(251, state.phase === 'Acting')) {
+  if (x.asked(252, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4155,7 +4174,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(252, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(253, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4171,14 +4190,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(253, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(254, 'UrgentPlan')
-  state.abandonedFor = x.wrote(255, reason)
-  if (x.asked(256, !has(state.armed, urgency))) {
+  if (!x.asked(254, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(255, 'UrgentPlan')
+  state.abandonedFor = x.wrote(256, reason)
+  if (x.asked(257, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:77:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:78:5'))
-  if (x.asked(257, !has(state.armed, ticketWait))) {
+  if (x.asked(258, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4186,7 +4205,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(258, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(259, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4194,7 +4213,7 @@ function abandonUrgentPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(259, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(260, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
@@ -4209,10 +4228,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    260,
+    261,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(261, 'LostTicket')
+  state.abandonedFor = x.wrote(262, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4220,7 +4239,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    262,
+    263,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4233,10 +4252,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(263, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(264, null)
+  if (x.asked(264, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(265, null)
   }
-  if (x.asked(265, state.planFailed)) {
+  if (x.asked(266, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4250,29 +4269,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(266, true)
-  state.onlyNotified = x.wrote(267, false)
-  state.restarting = x.wrote(268, emptySet<number>())
+  state.stale = x.wrote(267, true)
+  state.onlyNotified = x.wrote(268, false)
+  state.restarting = x.wrote(269, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(269, completing)
+  state.restarting = x.wrote(270, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(270, union(state.lasting, ids))
+  state.lasting = x.wrote(271, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(271, now)
-  state.index = x.wrote(272, indexOf(state.steps))
+  state.steps = x.wrote(272, now)
+  state.index = x.wrote(273, indexOf(state.steps))
 }
 
 /**
@@ -4284,7 +4303,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    273,
+    274,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4292,10 +4311,10 @@ function afterEvent(x: ControllerWork): void {
   }
   resumePlans(x)
   reviewStanding(x)
-  if (x.asked(274, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(275, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(275, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(276, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4305,7 +4324,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(276, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(277, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
@@ -4317,34 +4336,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(277, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(278, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(278, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(279, state.stale)) {
+  if (!x.asked(279, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(280, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(280, !state.held)) return // satellites have yet to report
-  if (!x.asked(281, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(282, state.stale && !underWay(x))) {
+  if (!x.asked(281, !state.held)) return // satellites have yet to report
+  if (!x.asked(282, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(283, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(283, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(284, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(284, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(285, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:117:5')
     computeTransition(x)
   }
-  if (x.asked(285, state.stale)) {
-    state.due = x.wrote(286, emptySet<number>())
-    state.backlog = x.wrote(287, emptyMap<number, List<number>>())
+  if (x.asked(286, state.stale)) {
+    state.due = x.wrote(287, emptySet<number>())
+    state.backlog = x.wrote(288, emptyMap<number, List<number>>())
   }
-  if (!x.asked(288, !state.stale)) return // actions are in flight
+  if (!x.asked(289, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(289, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(290, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:125:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4352,9 +4371,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(290, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(291, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(291, size(absent) >= size(state.members))) {
+    if (x.asked(292, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4382,9 +4401,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(292, emptySet<number>())
+  state.due = x.wrote(293, emptySet<number>())
   if (x.asked(
-    293,
+    294,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4402,8 +4421,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:160:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(294, isFull(x, h))) {
-        state.backlog = x.wrote(295, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(295, isFull(x, h))) {
+        state.backlog = x.wrote(296, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4419,10 +4438,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:169:54'))
-  for (let turn = 0; x.asked(296, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(297, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:169:5')
     if (x.asked(
-      297,
+      298,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:10')) &&
         !valueAt(
           state.steps,
@@ -4435,7 +4454,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    298,
+    299,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4447,21 +4466,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      299,
+      300,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(300, false)
+      state.onlyNotified = x.wrote(301, false)
     }
-    state.due = x.wrote(301, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(302, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      302,
+      303,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:39')),
     )
-    state.steps = x.wrote(303, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(304, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4470,7 +4489,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(304, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(305, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:198:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4505,12 +4524,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(305, planned === null)) {
+  if (x.asked(306, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(306, planned !== null)) return // a member cannot plan
+  if (!x.asked(307, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(307, planned.begins)) {
+    if (x.asked(308, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4530,14 +4549,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(308, emptySet<number>())
-  state.stale = x.wrote(309, false)
-  state.restarting = x.wrote(310, emptySet<number>())
+  state.lasting = x.wrote(309, emptySet<number>())
+  state.stale = x.wrote(310, false)
+  state.restarting = x.wrote(311, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(311, planned)
-  state.index = x.wrote(312, indexOf(state.steps))
-  state.due = x.wrote(313, keysOf(state.steps))
-  state.backlog = x.wrote(314, emptyMap<number, List<number>>())
+  state.steps = x.wrote(312, planned)
+  state.index = x.wrote(313, indexOf(state.steps))
+  state.due = x.wrote(314, keysOf(state.steps))
+  state.backlog = x.wrote(315, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4546,14 +4565,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(315, unabortable(state.steps, work))
+  state.lasting = x.wrote(316, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(316, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(317, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(317, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(318, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4572,24 +4591,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(318, admitted)) return // the gate has refused it
+  if (!x.asked(319, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
-  if (x.asked(319, job.task === taskStart)) {
+  if (x.asked(320, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(320, has(state.remotes, h))) {
+  if (x.asked(321, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(321, route !== null)) {
+  if (x.asked(322, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(322, h === place(x))) {
+  if (x.asked(323, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4610,19 +4629,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:308:59'))
         : false,
   )
-  if (x.asked(323, hostOf(step) === null || unreachable)) {
+  if (x.asked(324, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(324, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(325, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      325,
+      326,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:315:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(326, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(327, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4642,9 +4661,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(327, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(328, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(328, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(329, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4665,12 +4684,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(329, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(330, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(330, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(331, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4686,34 +4705,34 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
 /** spec/cluster/older-protocols/status-reports.mu */
 function sendSeparateMessages(x: ControllerWork, mine: MemberStatus, known: Knowledge): void {
   const { state } = x
-  if (x.asked(331, size(known.doubted) !== 0)) {
+  if (x.asked(332, size(known.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: known.doubted }),
     }))
   }
-  if (x.asked(332, !same(known.carryover, noKnowledge.carryover))) {
+  if (x.asked(333, !same(known.carryover, noKnowledge.carryover))) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CarriedOver$({ kind: 'CarriedOver', ring: state.ring, carryover: known.carryover }),
     }))
   }
-  if (x.asked(333, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
+  if (x.asked(334, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
   }
-  if (x.asked(334, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(335, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: RolesKnown$({ kind: 'RolesKnown', ring: state.ring, report: known.roles }),
     }))
   }
-  if (x.asked(335, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
+  if (x.asked(336, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: known.deletions }),
     }))
   }
-  if (x.asked(336, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(337, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
   x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
@@ -4725,42 +4744,42 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(337, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(338, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, separateKnowledge(x, from2))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(338, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(339, union(state.doubts, resources))
+      if (x.asked(339, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(340, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs3, carryover } = msg
-      if (x.asked(340, same(theirs3, state.ring))) {
-        state.carried = x.wrote(341, put(state.carried, from2, carryover))
+      if (x.asked(341, same(theirs3, state.ring))) {
+        state.carried = x.wrote(342, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs4 } = msg
-      if (x.asked(342, same(theirs4, state.ring))) {
+      if (x.asked(343, same(theirs4, state.ring))) {
         setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs5, report: report2 } = msg
-      if (x.asked(343, same(theirs5, state.ring))) {
-        state.roleReports = x.wrote(344, put(state.roleReports, from2, report2))
+      if (x.asked(344, same(theirs5, state.ring))) {
+        state.roleReports = x.wrote(345, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs6, deletions: known } = msg
-      if (x.asked(345, same(theirs6, state.ring))) {
+      if (x.asked(346, same(theirs6, state.ring))) {
         addDeletions(x, known)
         break matched
       }
@@ -4775,9 +4794,9 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
 /** spec/cluster/older-protocols/status-reports.mu */
 function forgetSeparateMessages(x: ControllerWork): void {
   const { state } = x
-  state.doubts = x.wrote(346, emptySet<string>())
-  state.carried = x.wrote(347, emptyMap<NodeId, Carryover>())
-  state.roleReports = x.wrote(348, emptyMap<NodeId, RoleReport>())
+  state.doubts = x.wrote(347, emptySet<string>())
+  state.carried = x.wrote(348, emptyMap<NodeId, Carryover>())
+  state.roleReports = x.wrote(349, emptyMap<NodeId, RoleReport>())
 }
 
 /**
@@ -4787,7 +4806,7 @@ function forgetSeparateMessages(x: ControllerWork): void {
 function reportDroppedRoles(x: ControllerWork, protocol: number): void {
   const { state } = x
   // no record ceases to count
-  if (!x.asked(349, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
+  if (!x.asked(350, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
   for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
     x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
   }
@@ -4985,8 +5004,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:108:24'),
-    'spec/cluster/controller/requests.mu:108:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:114:24'),
+    'spec/cluster/controller/requests.mu:114:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -5076,7 +5095,7 @@ function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId)
 function nodeAt({ state }: ControllerReading, host: number): NodeId {
   return min(
     setOf<NodeId>(pairs(state.replica.cluster.hosts).filter(([n, h]) => h === host).map(([n, h]) => n)),
-    'spec/cluster/controller/activation.mu:34:32',
+    'spec/cluster/controller/activation.mu:35:32',
   )
 }
 
@@ -5089,6 +5108,18 @@ function gateView({ state }: ControllerReading): GateView {
     memory: state.memory,
     roles: state.ringProtocol >= rolesProtocol ? state.roles : null,
   })
+}
+
+/** The renewal or the end of the lease causes the next transition. (spec/cluster/controller/activation.mu) */
+function awaitsRenewal({ state }: ControllerReading, job: Job): boolean {
+  if (size(state.doubtedTickets) === 0) {
+    return false
+  }
+  const cib = state.replica.cluster.cib
+  return has(
+    dependentsOfAll(cib, new List<Ticket>(dependencies(cib).items.filter(t => has(state.doubtedTickets, t.ticket)))),
+    job.name,
+  )
 }
 
 /**
@@ -5411,11 +5442,11 @@ const sites: readonly Site[] = [
   /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
   /* 139 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
   /* 140 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'not quorate' },
-  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 87, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 126, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 17, text: 'n in keys(reports)' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 137, column: 8, text: 'given.hosts != before.hosts' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 92, column: 8, text: 'not quorate' },
+  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 138, column: 17, text: 'n in keys(reports)' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 143, column: 8, text: 'given.hosts != before.hosts' },
   /* 146 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -5462,258 +5493,260 @@ const sites: readonly Site[] = [
   /* 189 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
   /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
   /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 61, column: 8, text: 'isGated' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 61, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 69, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 76, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 86, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 87, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 90, column: 41, text: 'memory := now', field: 'memory' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 92, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 94, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 98, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 106, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 8, text: 'ringProtocol >= successorsProtocol' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 8, text: 'known != {}' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 38, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
-  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
-  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 284 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
-  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
-  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 289 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
-  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 294 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 296 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 304 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
-  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
-  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
-  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
-  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
-  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
-  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 330 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
-  /* 332 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
-  /* 334 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
-  /* 336 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
-  /* 337 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
-  /* 338 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
-  /* 339 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 340 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
-  /* 341 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 342 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
-  /* 343 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
-  /* 344 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 345 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 349 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
-  /* 350 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 355 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
-  /* 359 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 363 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 365 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 369 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
-  /* 370 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
-  /* 371 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
-  /* 372 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
-  /* 373 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
-  /* 374 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
-  /* 375 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
-  /* 376 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
-  /* 377 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
-  /* 378 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
-  /* 379 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 380 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
-  /* 381 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
-  /* 382 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
-  /* 383 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
-  /* 384 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
-  /* 385 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
-  /* 386 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
-  /* 387 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
-  /* 388 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
-  /* 389 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
-  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 393 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 399 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 401 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 402 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 33, text: 'node not in online()' },
-  /* 403 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 404 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 34, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 40, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 59, column: 8, text: 'phase == Acting' },
-  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 63, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 65, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 66, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 414 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
-  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 419 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 420 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 424 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 431 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
-  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 434 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
-  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
-  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
-  /* 439 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 54, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 66, column: 8, text: 'isGated' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 81, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 93, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 102, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 41, text: 'memory := now', field: 'memory' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 109, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 115, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 116, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 121, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 8, text: 'ringProtocol >= successorsProtocol' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 8, text: 'known != {}' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 38, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 254 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
+  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 261 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
+  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 285 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
+  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
+  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
+  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 290 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
+  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 295 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 297 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 305 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
+  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
+  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
+  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
+  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 330 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 331 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 332 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
+  /* 334 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
+  /* 336 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
+  /* 337 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
+  /* 338 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
+  /* 339 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
+  /* 340 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 341 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
+  /* 342 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 343 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
+  /* 344 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 346 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 350 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 356 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 357 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
+  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 363 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 369 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 370 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
+  /* 371 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
+  /* 372 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
+  /* 373 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
+  /* 374 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
+  /* 375 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
+  /* 376 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
+  /* 377 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
+  /* 378 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
+  /* 379 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
+  /* 380 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 381 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
+  /* 382 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
+  /* 383 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
+  /* 384 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
+  /* 385 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
+  /* 386 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
+  /* 387 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
+  /* 388 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
+  /* 389 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
+  /* 390 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
+  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 402 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 403 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node not in online()' },
+  /* 404 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 405 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 42, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 60, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 408 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'phase == Acting' },
+  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 69, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
+  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 424 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 432 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 433 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
+  /* 435 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 436 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
+  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
+  /* 440 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
+  /* 441 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 444 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 445 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5781,6 +5814,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
       },
       durable: false,
     },
+    { name: 'doubtedTickets', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     {
       name: 'remotes',
       shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'node' } },

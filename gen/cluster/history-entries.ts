@@ -21,6 +21,7 @@ import {
   taskExpect,
   taskMonitor,
   taskNotify,
+  taskPromote,
   taskReloadAgent,
   taskStart,
   taskStop,
@@ -62,6 +63,13 @@ export function lastAction(entries: List<OpHistoryEntry>): OpHistoryEntry | null
 /** Whether a recurring monitor has found the resource running, as after a start by hand. */
 export function isSeenRunning(entries: List<OpHistoryEntry>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === statusDone && showsHealthy(o.code))
+}
+
+/** Whether the last action has promoted the resource, or has found it promoted. */
+export function isSeenPromoted(entries: List<OpHistoryEntry>): boolean {
+  const o = lastAction(entries)
+  if (o !== null) return o.task === taskPromote || o.code === exitPromoted
+  return false
 }
 
 /** Whether the resource is running. A pending or failed stop counts as running, and a pending start does not. */

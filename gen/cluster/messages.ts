@@ -348,6 +348,7 @@ export type ControllerMessage =
     readonly report: MemberStatus
     readonly knowledge: Knowledge
   }
+  | Rec & { readonly kind: 'LeasesDoubted'; readonly ring: Ring; readonly tickets: SortedSet<string> }
 
 /** A member's report in any protocol. */
 export type RingReport = Rec & { readonly ring: Ring; readonly report: MemberStatus }
@@ -484,11 +485,13 @@ export type ApplyRequest = Rec & { readonly kind: 'Obey'; readonly order: Cluste
 
 /**
  * From the leases: the granted tickets. The value is true for a ticket on standby. `timed`: this node knows when each grant ends.
+ * The leases of the `doubted` tickets may have ended.
  */
 export type TicketsChanged = Rec & {
   readonly kind: 'TicketsAre'
   readonly tickets: SortedMap<string, boolean>
   readonly timed: boolean
+  readonly doubted: SortedSet<string>
 }
 
 /** From the attributes: the transient attributes that the scheduler sees, by node and name. */
@@ -1075,6 +1078,10 @@ export const ControllerMessageShape: EnumShape = {
         { name: 'knowledge', shape: KnowledgeShape },
       ],
     },
+    {
+      name: 'LeasesDoubted',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'tickets', shape: { kind: 'set', of: { kind: 'text' } } }],
+    },
   ],
 }
 
@@ -1290,6 +1297,7 @@ export const TicketsChangedShape: RecordShape = {
   fields: [
     { name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } },
     { name: 'timed', shape: { kind: 'bool' } },
+    { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } } },
   ],
 }
 
@@ -1517,7 +1525,7 @@ export function reportIn(msg: ControllerMessage): RingReport | null {
 
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '438:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '441:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1557,8 +1565,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '458:44'), valueAt(written, n, '458:64')),
-          '458:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '461:44'), valueAt(written, n, '461:64')),
+          '461:5',
         ),
       }),
     })

@@ -21,7 +21,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
-import { isAction, lastAction, mayRun, mayStillBePromoted } from '../cluster/history-entries.ts'
+import { isAction, isSeenPromoted, lastAction, mayRun, mayStillBePromoted } from '../cluster/history-entries.ts'
 import { type NodeHistory, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
@@ -89,8 +89,8 @@ export function dependencies(cib: Cib): List<Ticket> {
 export function dependents(cib: Cib, t: Ticket): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '30:11').sort === 'Primitive' && has(lineage(cib, e), t.resource)
-    ).map(e => itemAt(cib.resources, e, '28:5').name),
+      e => itemAt(cib.resources, e, '31:11').sort === 'Primitive' && has(lineage(cib, e), t.resource)
+    ).map(e => itemAt(cib.resources, e, '29:5').name),
   )
 }
 
@@ -118,6 +118,32 @@ export function underDeadman(cib: Cib): SortedSet<string> {
     cib,
     new List<Ticket>(dependencies(cib).items.filter(t => t.loss === 'fence' && !has(keysOf(cib.tickets), t.ticket))),
   )
+}
+
+/**
+ * The names of the members that the revocation of a ticket would fence, because they run its resources with `loss-policy=fence`.
+ */
+export function fencedAtLoss(cib: Cib, ticket: string): SortedSet<string> {
+  const options = optionsOf(cib)
+  let names: SortedSet<string> = emptySet<string>()
+  if (!has(cib.tickets, ticket) || !options.fencing || options.maintenance) {
+    return names
+  }
+  for (const t of dependencies(cib).items.filter(it => it.ticket === ticket && it.loss === 'fence')) {
+    const held = dependents(cib, t)
+    names = union(
+      names,
+      setOf<string>(
+        cib.nodes.items.filter(
+          node => isOnline(node) &&
+            nodeHistoryOf(node).histories.items.some(
+              h => has(held, h.name) && (t.role === promoted ? isSeenPromoted(h.outcomes) : mayRun(h.outcomes))
+            )
+        ).map(node => node.name),
+      ),
+    )
+  }
+  return names
 }
 
 /** Whether a resource may be active although its ticket is not granted. */
@@ -179,9 +205,9 @@ export function assumingPromoted(cib: Cib): Cib {
   const names = dependentsOfAll(cib, lost)
   let nodes: List<NodeEntry> = cib.nodes
   for (const n of indices(nodes).items) {
-    let own: NodeHistory = nodeHistoryOf(itemAt(nodes, n, '90:29'))
-    for (const i2 of indices(own.histories).items.filter(i => has(names, itemAt(own.histories, i, '91:55').name))) {
-      const entries = itemAt(own.histories, i2, '92:21').outcomes
+    let own: NodeHistory = nodeHistoryOf(itemAt(nodes, n, '111:29'))
+    for (const i2 of indices(own.histories).items.filter(i => has(names, itemAt(own.histories, i, '112:55').name))) {
+      const entries = itemAt(own.histories, i2, '113:21').outcomes
       const demotion = lastAction(entries)
       matched: {
         if (demotion !== null) {
@@ -190,15 +216,15 @@ export function assumingPromoted(cib: Cib): Cib {
               histories: replaceAt(
                 own.histories,
                 i2,
-                alter(itemAt(own.histories, i2, '94:9'), {
+                alter(itemAt(own.histories, i2, '115:9'), {
                   outcomes: List.of<OpHistoryEntry>(
                     alter(demotion, { task: taskPromote, status: statusDone, code: exitOk }),
                   ),
                 }),
-                '94:9',
+                '115:9',
               ),
             })
-            nodes = replaceAt(nodes, n, withNodeHistory(itemAt(nodes, n, '95:37'), own), '95:9')
+            nodes = replaceAt(nodes, n, withNodeHistory(itemAt(nodes, n, '116:37'), own), '116:9')
             break matched
           }
         }
@@ -247,7 +273,7 @@ export function urgentSteps(
   const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === taskNotify))
   return merge(
     necessaryFor(dropKeys(steps, held), wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '121:49'), itemAt(flying, i, '121:57')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '142:49'), itemAt(flying, i, '142:57')] as const)),
   )
 }
 
@@ -274,7 +300,7 @@ export function fencesAbsentNode(step: Step, cib: Cib): boolean {
   const it = step.deed
   if (it.kind === 'Fences') {
     const { host: h } = it
-    return !isOnline(itemAt(cib.nodes, h, '133:35'))
+    return !isOnline(itemAt(cib.nodes, h, '154:35'))
   }
   return false
 }
@@ -296,7 +322,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
     const { host, job } = it
     if (probedResource(step) !== null) {
       return !has(names, job.name) ||
-        nodeHistoryOf(itemAt(cib.nodes, host, '147:36')).histories.items.some(
+        nodeHistoryOf(itemAt(cib.nodes, host, '168:36')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -304,7 +330,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, taskStop, taskDemote, taskNotify) ||
-      nodeHistoryOf(itemAt(cib.nodes, host2, '150:36')).histories.items.some(
+      nodeHistoryOf(itemAt(cib.nodes, host2, '171:36')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === statusPending && among<string>(o.task, taskStop, taskDemote))
       )
@@ -383,9 +409,9 @@ export function afterOpposites(
             steps = put(
               steps,
               id3,
-              alter(valueAt(steps, id3, '195:9'), {
+              alter(valueAt(steps, id3, '216:9'), {
                 after: union(
-                  valueAt(steps, id3, '195:28').after,
+                  valueAt(steps, id3, '216:28').after,
                   without(earlier, withSuccessors(steps, setOf<number>([id3]))),
                 ),
               }),
@@ -444,7 +470,7 @@ export function endsAnyRole(steps: SortedMap<number, Step>): boolean {
   const operations = setOf<RoleStep>(steps.values.map(s => roleStepOf(s)))
   const reverse2 = mapOf<string, string>([[taskStop, taskStart], [taskDemote, taskPromote]])
   return operations.items.some(
-    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '228:77') }))
+    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '249:77') }))
   )
 }
 

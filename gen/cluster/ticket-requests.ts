@@ -123,10 +123,11 @@ export function entryAfter(order: ClusterRequest): boolean | null {
 }
 
 /**
- * A member repeats its request every second. The ring need not order it again while nothing has changed since it took effect.
+ * A member repeats its request every second. The ring need not order it again while nothing has changed since it took effect, unless
+ * the lease is `doubted`.
  */
-export function isInEffect(now: TicketSituation, done2: TicketSituation | null): boolean {
-  return same(done2, now) && now.entry === now.wanted
+export function isInEffect(now: TicketSituation, done2: TicketSituation | null, doubted: boolean = false): boolean {
+  return same(done2, now) && now.entry === now.wanted && !doubted
 }
 
 /**

@@ -198,6 +198,11 @@ export type SiteUnavailable = Rec & { readonly kind: 'SiteUnavailable' }
 export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
 
 /**
+ * The first revocation has found a grant that an operator made by hand, and has left it. A further one ends it without the loss policy.
+ */
+export type HandGrantFound = Rec & { readonly kind: 'HandGrantFound' }
+
+/**
  * Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of
  * the grant there. `inUse`: the ticket had an owner, or was waiting for one; the other members may have forgotten that.
  */
@@ -514,6 +519,8 @@ export const GrantFoundShape: RecordShape = {
   tag: true,
   fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'validFor', shape: { kind: 'duration' } }],
 }
+
+export const HandGrantFoundShape: RecordShape = { kind: 'record', name: 'HandGrantFound', tag: true, fields: [] }
 
 export const ResumeShape: RecordShape = {
   kind: 'record',

@@ -83,6 +83,8 @@ import {
   GrantFoundShape,
   type GrantTicket,
   GrantTicketShape,
+  type HandGrantFound,
+  HandGrantFoundShape,
   type HandedOver,
   HandedOverShape,
   type Heartbeat,
@@ -131,6 +133,7 @@ import {
   type WriteTicket,
   WriteTicketShape,
 } from '../ticket/messages.ts'
+import { type ClockStepped, ClockSteppedShape } from '../totem/clock.ts'
 
 /**
  * The ticket protocol. It decides which of several distant clusters may run the resources that depend on a ticket. A member is a site,
@@ -215,9 +218,9 @@ const Pending$ = maker<Result>('kind')
 const Success$ = maker<Result>('kind')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
 const NoSite$ = maker<Result>('kind')
+const More$ = maker<Result>('kind')
 const Overgrant$ = maker<Result>('kind')
 const MembersUnsettled$ = maker<MembersUnsettled>('kind')
-const More$ = maker<Result>('kind')
 const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term', 'offer', 'incarnation')
 const Redirect$ = maker<Result>('kind', 'owner')
 const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
@@ -232,7 +235,7 @@ const Elected$ = maker<Elected>('kind', 'term', 'voters')
 const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
 const Update$ = maker<Update>('kind', 'term', 'validFor')
 const Revoke$ = maker<Revoke>('kind', 'term', 'drained', 'incarnation')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'promisedTerm')
 
 const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'LeftRunning'])
 
@@ -374,6 +377,10 @@ export interface TicketState {
    * For operators: the sites that have not answered, and that the grant waits for because one of them may still own the ticket.
    */
   readonly unanswered: SortedSet<NodeId>
+  /** The members that have named another owner since the last renewal. */
+  readonly deserters: SortedSet<NodeId>
+  /** The clock has stepped since the last renewal, so the lease may have ended. */
+  readonly stepped: boolean
   readonly electorate: Electorate | null
   /** An operator's grant waits until this site knows who the members are. */
   readonly grantWaits: boolean
@@ -480,6 +487,8 @@ function fresh({ config }: TicketGiven): TicketState {
     takers: emptyMap<NodeId, number>(),
     claims: emptyMap<NodeId, number>(),
     unanswered: emptySet<NodeId>(),
+    deserters: emptySet<NodeId>(),
+    stepped: false,
     electorate: null,
     grantWaits: false,
     leaseVersion: 0,
@@ -532,6 +541,8 @@ function copy(state: TicketState): Open<TicketState> {
     takers: state.takers,
     claims: state.claims,
     unanswered: state.unanswered,
+    deserters: state.deserters,
+    stepped: state.stepped,
     electorate: state.electorate,
     grantWaits: state.grantWaits,
     leaseVersion: state.leaseVersion,
@@ -565,6 +576,14 @@ function settle(state: Open<TicketState>, first: TicketState): boolean {
   }
   if (phase !== 'Leader' && !same(state.unanswered, first.unanswered)) {
     state.unanswered = first.unanswered
+    settled = true
+  }
+  if (phase !== 'Leader' && !same(state.deserters, first.deserters)) {
+    state.deserters = first.deserters
+    settled = true
+  }
+  if (phase !== 'Leader' && !same(state.stepped, first.stepped)) {
+    state.stepped = first.stepped
     settled = true
   }
   if (phase !== 'Leader' && !same(state.leaseVersion, first.leaseVersion)) {
@@ -602,6 +621,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .with('grace', () => x => onGrace(x))
     .with('hold', () => x => onHold(x))
     .with('GrantFound', () => (x, { body }) => onGrantFound(x, body as GrantFound))
+    .with('HandGrantFound', () => x => onHandGrantFound(x))
     .with('inherited', () => x => onInherited(x))
     .with('AskStatus', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Init', 'Follower', 'Leader', () => (x, { from }) => onAskStatus(x, from))
@@ -625,6 +645,10 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .with('renew', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Leader', () => x => onRenew(x))
       .with('Init', 'Follower', 'Candidate', () => ignoring('this member is not the owner'))
+      .exhaustive())
+    .with('ClockStepped', () => match<TicketPhase, Reaction<TicketWork>>(phase)
+      .with('Leader', () => x => onClockStepped(x))
+      .with('Init', 'Follower', 'Candidate', () => ignoring('a pause only prolongs a promise'))
       .exhaustive())
     .with('Ack', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Init', 'Leader', () => (x, { body, from }) => onAck(x, body as Ack, from))
@@ -654,7 +678,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .exhaustive())
     .with('Rejected', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Candidate', () => (x, { body, from }) => onRejectedInCandidate(x, body as Rejected, from))
-      .with('Leader', () => (x, { body }) => onRejectedInLeader(x, body as Rejected))
+      .with('Leader', () => (x, { body, from }) => onRejectedInLeader(x, body as Rejected, from))
       .with('Init', 'Follower', () => ignoring('this member has no request outstanding'))
       .exhaustive())
     .with('GrantTicket', () => (x, { body }) => onGrantTicket(x, body as GrantTicket))
@@ -671,34 +695,35 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
 function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChanged): void {
   const { config, self, state } = x
   const before2 = state.electorate ?? now
-  if (x.asked(175, state.electorate === null)) {
-    state.round = x.wrote(176, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:66:38'))
+  if (x.asked(183, state.electorate === null)) {
+    state.round = x.wrote(184, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:70:38'))
   }
-  state.electorate = x.wrote(177, now)
+  state.electorate = x.wrote(185, now)
   outwaitLongerLeases(
     x,
     max(
       concat(
         List.of<number>(0),
         new List<number>(
-          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:68:37')),
+          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:72:37')),
         ),
       ),
-      'spec/ticket/electorate.mu:68:25',
+      'spec/ticket/electorate.mu:72:25',
     ),
   )
   recallPromise(x)
-  if (x.asked(178, !mayOwn(x, self))) {
-    state.grantWaits = x.wrote(179, false)
+  endBlankWait(x)
+  if (x.asked(186, !mayOwn(x, self))) {
+    state.grantWaits = x.wrote(187, false)
   }
-  if (x.asked(180, state.grantWaits && mayStand(x, 'Admin'))) {
+  if (x.asked(188, state.grantWaits && mayStand(x, 'Admin'))) {
     elect(x, 'Admin')
   }
-  if (!x.asked(181, state.phase === 'Leader')) return x.refuse(181) // only the owner counts acknowledgements
-  state.takers = x.wrote(182, keepKeys(state.takers, now.candidates))
-  if (x.asked(183, now.version !== before2.version || !same(now.voters, before2.voters))) {
+  if (!x.asked(189, state.phase === 'Leader')) return x.refuse(189) // only the owner counts acknowledgements
+  state.takers = x.wrote(190, keepKeys(state.takers, now.candidates))
+  if (x.asked(191, now.version !== before2.version || !same(now.voters, before2.voters))) {
     sendHeartbeat(x)
-  } else if (x.asked(184, state.asked === 'OfHeartbeat')) {
+  } else if (x.asked(192, state.asked === 'OfHeartbeat')) {
     sendRequest(
       x,
       'OfHeartbeat',
@@ -714,48 +739,48 @@ function onCheckLease(x: TicketWork): void {
     kind: 'LeaseChecked',
     facts: leaseFacts(
       x,
-      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:96:75', expires) > 0,
+      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:108:75', expires) > 0,
     ),
   }))
 }
 
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(185, config.volatile || config.floating)) {
+  if (x.asked(193, config.volatile || config.floating)) {
     clearStoredState(x)
   }
-  if (!x.asked(186, !config.floating)) return x.refuse(186) // a floating member waits for the state in its cluster
-  if (x.asked(187, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
-    state.committed = x.wrote(188, state.term)
+  if (!x.asked(194, !config.floating)) return x.refuse(194) // a floating member waits for the state in its cluster
+  if (x.asked(195, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(196, state.term)
   }
-  if (x.asked(189, tracksVacancy(x) && state.leader === self)) {
-    state.vacant = x.wrote(190, true)
+  if (x.asked(197, tracksVacancy(x) && state.leader === self)) {
+    state.vacant = x.wrote(198, true)
   }
-  state.promisedFor = x.wrote(191, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '235:37')))
-  if (x.asked(192, isBlank(x))) {
-    x.arm(restartWait, delay(state.promisedFor, '236:20'))
+  state.promisedFor = x.wrote(199, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '239:37')))
+  if (x.asked(200, isBlank(x))) {
+    x.arm(restartWait, delay(state.promisedFor, '240:20'))
   }
-  if (x.asked(193, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(194, true)
+  if (x.asked(201, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(202, true)
   }
-  state.unverified = x.wrote(195, waitsForStop(x) && state.active && config.assisted)
-  if (x.asked(196, withholdsVoteWhileActive(x) && state.active)) {
-    x.arm(hold, delay(state.promisedFor, '239:48'))
+  state.unverified = x.wrote(203, waitsForStop(x) && state.active && config.assisted)
+  if (x.asked(204, withholdsVoteWhileActive(x) && state.active)) {
+    x.arm(hold, delay(state.promisedFor, '243:48'))
   }
-  if (x.asked(197, state.granted && !revokesOldGrant(x))) {
+  if (x.asked(205, state.granted && !revokesOldGrant(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(198, state.active)) {
+  } else if (x.asked(206, state.active)) {
     writeGrant(x, false)
   }
-  if (x.asked(199, waitsAfterRevoke(x) && state.revoked)) {
+  if (x.asked(207, waitsAfterRevoke(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(200, state.leader !== null && state.leader !== self)) {
-    x.become(201, 'Follower')
-    if (x.asked(202, guardsPromisedTerm(x))) {
-      state.pledged = x.wrote(203, Math.max(state.term, state.lastOwned))
+  if (x.asked(208, state.leader !== null && state.leader !== self)) {
+    x.become(209, 'Follower')
+    if (x.asked(210, guardsPromisedTerm(x))) {
+      state.pledged = x.wrote(211, Math.max(state.term, state.lastOwned))
     }
-    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '247:7'))
+    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '251:7'))
   } else {
     x.arm(retryTimeout, config.timeout)
     inquireLater(x)
@@ -764,8 +789,7 @@ function onStart(x: TicketWork): void {
 }
 
 function onRestartWait(x: TicketWork): void {
-  const { state } = x
-  state.complete = x.wrote(204, true)
+  endBlankWait(x)
 }
 
 /** spec/ticket/floating.mu */
@@ -774,27 +798,27 @@ function onResume(
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
 ): void {
   const { config, state } = x
-  if (!x.asked(205, config.floating && !state.resumed)) return x.refuse(205) // the member has its own state
-  state.resumed = x.wrote(206, true)
-  state.revoked = x.wrote(207, wasRevoked)
-  state.revoking = x.wrote(208, wasRevoking)
-  state.vacant = x.wrote(209, inUse && !state.revoked)
-  if (x.asked(210, inUse || state.revoked)) {
-    state.lastOwned = x.wrote(211, last2)
+  if (!x.asked(212, config.floating && !state.resumed)) return x.refuse(212) // the member has its own state
+  state.resumed = x.wrote(213, true)
+  state.revoked = x.wrote(214, wasRevoked)
+  state.revoking = x.wrote(215, wasRevoking)
+  state.vacant = x.wrote(216, inUse && !state.revoked)
+  if (x.asked(217, inUse || state.revoked)) {
+    state.lastOwned = x.wrote(218, last2)
   }
-  if (x.asked(212, state.revoked)) {
-    state.term = x.wrote(213, last2)
-    state.committed = x.wrote(214, last2)
+  if (x.asked(219, state.revoked)) {
+    state.term = x.wrote(220, last2)
+    state.committed = x.wrote(221, last2)
     x.arm(stopping, config.acquireAfter)
   }
-  state.active = x.wrote(215, true)
-  if (x.asked(216, state.principal)) {
+  state.active = x.wrote(222, true)
+  if (x.asked(223, state.principal)) {
     joinProtocol(x)
   }
-  if (x.asked(217, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(224, state.principal && validFor > 0 && !state.revoked)) {
     markComplete(x)
-    state.granted = x.wrote(218, true)
-    state.vacant = x.wrote(219, true)
+    state.granted = x.wrote(225, true)
+    state.vacant = x.wrote(226, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/floating.mu:27:7'))
     elect(x, 'Reacquire')
   } else {
@@ -809,31 +833,31 @@ function onCandidacyChanged(
 ): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(220, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(227, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(221, newOffer)
-  state.value = x.wrote(222, bid)
-  state.willing = x.wrote(223, isWilling)
-  state.principal = x.wrote(224, actsForSite)
-  if (x.asked(225, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(228, newOffer)
+  state.value = x.wrote(229, bid)
+  state.willing = x.wrote(230, isWilling)
+  state.principal = x.wrote(231, actsForSite)
+  if (x.asked(232, isSilent(x) && !wasSilent)) {
     leaveProtocol(x)
-  } else if (x.asked(226, wasSilent && !isSilent(x))) {
+  } else if (x.asked(233, wasSilent && !isSilent(x))) {
     joinProtocol(x)
   }
-  if (x.asked(227, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(234, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // this site has no reason to start an election
   if (!x.asked(
-    228,
+    235,
     newOffer !== null && wouldTake(newOffer) && state.leader === null && !state.revoked,
-  )) return x.refuse(228)
-  state.vacant = x.wrote(229, true)
-  if (x.asked(230, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
+  )) return x.refuse(235)
+  state.vacant = x.wrote(236, true)
+  if (x.asked(237, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
     x.arm(retryTimeout, config.timeout)
   }
-  if (x.asked(231, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
+  if (x.asked(238, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:28:75', 0))
   }
 }
@@ -841,7 +865,7 @@ function onCandidacyChanged(
 /** spec/ticket/bidding.mu */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(232, state.leader === null && !has(state.armed, retryTimeout))) {
+  if (x.asked(239, state.leader === null && !has(state.armed, retryTimeout))) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:45:53', 0))
   }
 }
@@ -850,15 +874,15 @@ function onAbstain(x: TicketWork): void {
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire at the members that missed the release
-  if (!x.asked(233, state.retry < config.retries)) return x.refuse(233)
-  state.retry = x.wrote(234, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
+  if (!x.asked(240, state.retry < config.retries)) return x.refuse(240)
+  state.retry = x.wrote(241, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
   announceRelease(x)
 }
 
 /** spec/ticket/handover.mu */
 function onSiteUnavailable(x: TicketWork): void {
   // the ticket cannot be released to another site
-  if (!x.asked(235, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(235)
+  if (!x.asked(242, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(242)
   release(x)
 }
 
@@ -866,28 +890,28 @@ function onSiteUnavailable(x: TicketWork): void {
 function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke, peer: NodeId): void {
   const { config, state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(236, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(236)
-  if (!x.asked(237, !isSilent(x))) return x.refuse(237) // another partition may act for this site
+  if (!x.asked(243, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(243)
+  if (!x.asked(244, !isSilent(x))) return x.refuse(244) // another partition may act for this site
   const unowned = ordersByLastOwned(x) && state.leader === null && theirs >= state.lastOwned
   // the sender is not the owner
-  if (!x.asked(238, state.revoked || state.leader === peer || unowned)) return x.refuse(238)
+  if (!x.asked(245, state.revoked || state.leader === peer || unowned)) return x.refuse(245)
   // the ticket was granted again after that revoke
   if (!x.asked(
-    239,
+    246,
     state.revoked || !guardsPromisedTerm(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(239)
-  if (x.asked(240, !state.revoked)) {
+  )) return x.refuse(246)
+  if (x.asked(247, !state.revoked)) {
     markRevoked(x, theirs)
-    if (x.asked(241, waitsAfterRevoke(x) && !drained)) {
+    if (x.asked(248, waitsAfterRevoke(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(242, state.revoking)) {
+    if (x.asked(249, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(243, ordersByLastOwned(x))) {
+  if (x.asked(250, ordersByLastOwned(x))) {
     skipTo(x, theirs)
-    state.lastOwned = x.wrote(244, Math.max(state.lastOwned, theirs))
+    state.lastOwned = x.wrote(251, Math.max(state.lastOwned, theirs))
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
@@ -899,36 +923,36 @@ function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke,
  */
 function onRevokeTicket(x: TicketWork): void {
   const { self, state } = x
-  state.grantWaits = x.wrote(245, false)
+  state.grantWaits = x.wrote(252, false)
   const owner = state.leader
   matched: {
     {
-      if (x.asked(246, isSilent(x))) {
+      if (x.asked(253, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(247, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(254, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(248, !isSite(x))) {
+      if (x.asked(255, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: sites(x), term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(249, owner !== self)) {
+      if (x.asked(256, owner !== self)) {
         forwardToOwner(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(250, state.revoking)) {
+      if (x.asked(257, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -946,13 +970,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(251, owner !== self)) {
+      if (x.asked(258, owner !== self)) {
         forwardToOwner(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(252, mayRelease(x))) {
+      if (x.asked(259, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -965,12 +989,12 @@ function onReleaseTicket(x: TicketWork): void {
 /** The sender repeats the command until it has completed. (spec/ticket/handover.mu) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(253, isSite(x) && !isSilent(x))) return x.refuse(253) // this member cannot own the ticket
+  if (!x.asked(260, isSite(x) && !isSilent(x))) return x.refuse(260) // this member cannot own the ticket
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(254, ours && command === 'ToRevoke')) {
+  if (x.asked(261, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(255, ours && mayRelease(x))) {
+  } else if (x.asked(262, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -985,8 +1009,8 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(256, true)
-  if (x.asked(257, handsOverOnShutdown(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(263, true)
+  if (x.asked(264, handsOverOnShutdown(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
@@ -997,9 +1021,9 @@ function onShutDown(x: TicketWork): void {
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(258, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(258)
+  if (!x.asked(265, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(265)
   if (status === 'AllStopped') {
-    state.active = x.wrote(259, false)
+    state.active = x.wrote(266, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else if (status === 'NodeShutDown') {
@@ -1007,8 +1031,8 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   } else {
     x.ignore('the owner keeps the ticket until a node is back')
   }
-  if (x.asked(260, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
-    state.unverified = x.wrote(261, false)
+  if (x.asked(267, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
+    state.unverified = x.wrote(268, false)
   }
   handOver(x)
 }
@@ -1016,14 +1040,14 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
 /** spec/ticket/site-grant.mu */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(262, false)
+  state.active = x.wrote(269, false)
   handOver(x)
 }
 
 /** spec/ticket/site-grant.mu */
 function onHold(x: TicketWork): void {
   const { state } = x
-  if (x.asked(263, state.phase !== 'Leader')) {
+  if (x.asked(270, state.phase !== 'Leader')) {
     exit(x)
   }
 }
@@ -1034,20 +1058,54 @@ function onHold(x: TicketWork): void {
  */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(264, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(265, self)
-    state.term = x.wrote(266, Math.max(state.term, theirs))
-    state.committed = x.wrote(267, state.term)
-    state.lastOwned = x.wrote(268, Math.max(state.lastOwned, theirs))
+  if (x.asked(271, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(272, self)
+    state.term = x.wrote(273, Math.max(state.term, theirs))
+    state.committed = x.wrote(274, state.term)
+    state.lastOwned = x.wrote(275, Math.max(state.lastOwned, theirs))
     x.arm(retryTimeout, config.timeout)
   }
-  if (!x.asked(269, state.phase !== 'Leader')) return x.refuse(269) // the next renewal replaces the grant
-  state.active = x.wrote(270, true)
-  if (x.asked(271, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(276, state.phase !== 'Leader')) return x.refuse(276) // the next renewal replaces the grant
+  state.active = x.wrote(277, true)
+  if (x.asked(278, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     writeGrant(x, false)
   } else {
-    state.granted = x.wrote(272, true)
+    state.granted = x.wrote(279, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/site-grant.mu:64:7'))
+  }
+}
+
+/**
+ * The service keeps running if this site obtains a lease within `expire`. Until it has stopped otherwise, the site backs no other.
+ * (spec/ticket/site-grant.mu)
+ */
+function onHandGrantFound(x: TicketWork): void {
+  const { config, self, state } = x
+  state.active = x.wrote(280, true)
+  if (x.asked(
+    281,
+    keepsHandGrant(x) &&
+      (state.leader ?? self) === self &&
+      !(state.revoked || state.revoking || state.leaving || isSilent(x)),
+  )) {
+    state.granted = x.wrote(282, true)
+    state.vacant = x.wrote(283, true)
+    x.arm(inherited, config.expire)
+    x.arm(
+      hold,
+      delay(
+        int(
+          int(2 * config.expire, 'spec/ticket/site-grant.mu:75:20') + config.acquireAfter,
+          'spec/ticket/site-grant.mu:75:20',
+        ),
+        'spec/ticket/site-grant.mu:75:7',
+      ),
+    )
+    if (x.asked(284, state.phase === 'Init' || state.phase === 'Follower')) {
+      elect(x, 'Reacquire')
+    }
+  } else {
+    writeGrant(x, false)
   }
 }
 
@@ -1059,7 +1117,7 @@ function onInherited(x: TicketWork): void {
 /** spec/ticket/status-exchange.mu */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(273, !isSilent(x))) return x.refuse(273) // another partition may act for this site
+  if (!x.asked(285, !isSilent(x))) return x.refuse(285) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
@@ -1075,7 +1133,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
     peer,
   )
   if (x.asked(
-    274,
+    286,
     pollsOffers(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
@@ -1093,36 +1151,36 @@ function onMyIndex(
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(275, !isSilent(x))) return x.refuse(275) // another partition may act for this site
-  if (x.asked(276, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
+  if (!x.asked(287, !isSilent(x))) return x.refuse(287) // another partition may act for this site
+  if (x.asked(288, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
     x.arm(retryTimeout, config.timeout)
   }
   if (x.asked(
-    277,
+    289,
     tracksVacancy(x) && (isVacant || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
-    state.vacant = x.wrote(278, true)
+    state.vacant = x.wrote(290, true)
     skipTo(x, theirs)
     x.arm(retryTimeout, config.timeout)
   }
-  if (!x.asked(279, validFor > 0 && !isOver(x, theirs))) return x.refuse(279) // the peer knows of no current owner
-  if (!x.asked(280, !has(state.armed, expires))) return x.refuse(280) // this member already knows of a lease
+  if (!x.asked(291, validFor > 0 && !isOver(x, theirs))) return x.refuse(291) // the peer knows of no current owner
+  if (!x.asked(292, !has(state.armed, expires))) return x.refuse(292) // this member already knows of a lease
   matched: {
     if (owner === null) {
       x.ignore('the ticket has no owner')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(281, owner === self)) {
+      if (x.asked(293, owner === self)) {
         x.ignore('the lease is that of an earlier incarnation of this member')
         break matched
       }
     }
     if (owner !== null) {
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
-      if (x.asked(282, state.electorate !== null)) {
+      if (x.asked(294, state.electorate !== null)) {
         recallPromise(x)
       }
       break matched
@@ -1138,18 +1196,18 @@ function onMyIndex(
 function onInquiry(x: TicketWork): void {
   const { config } = x
   // the ticket is known to be in use, or this member does not act for its site
-  if (!x.asked(283, isIdle(x) && !isSilent(x))) return x.refuse(283)
+  if (!x.asked(295, isIdle(x) && !isSilent(x))) return x.refuse(295)
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(
     inquiry,
-    delay(int(config.timeout * int(config.retries + 1, '209:37'), '209:19'), 'spec/ticket/status-exchange.mu:69:5'),
+    delay(int(config.timeout * int(config.retries + 1, '213:37'), '213:19'), 'spec/ticket/status-exchange.mu:69:5'),
   )
 }
 
 /** spec/ticket/lease.mu */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(284, promiseCoversStop(x) || config.acquireAfter === 0)) {
+  if (x.asked(296, promiseCoversStop(x) || config.acquireAfter === 0)) {
     loseOwner(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
@@ -1163,22 +1221,22 @@ function onLost(x: TicketWork): void {
 
 /** spec/ticket/lease.mu */
 function onExpiresInLeader(x: TicketWork): void {
-  const { config, state } = x
-  if (x.asked(285, withholdsVoteWhileActive(x) && state.active)) {
-    x.arm(
-      hold,
-      delay(Math.max(x.left('spec/ticket/lease.mu:40:65', hold), config.acquireAfter), 'spec/ticket/lease.mu:40:48'),
-    )
-  }
-  loseOwner(x, 'Reacquire')
+  endLease(x)
 }
 
 /** spec/ticket/lease.mu */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(286, config.assisted)) {
+  if (x.asked(297, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
+  sendHeartbeat(x)
+}
+
+/** spec/ticket/lease.mu */
+function onClockStepped(x: TicketWork): void {
+  const { state } = x
+  state.stepped = x.wrote(298, true)
   sendHeartbeat(x)
 }
 
@@ -1190,57 +1248,57 @@ function onAck(
 ): void {
   const { self, state } = x
   if (x.asked(
-    287,
+    299,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     recordOffer(x, rival, peer)
   }
   // no such acknowledgement is awaited
   if (!x.asked(
-    288,
+    300,
     state.asked === request &&
       (theirs === state.term || ordersByLastOwned(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
-  )) return x.refuse(288)
+  )) return x.refuse(300)
   // the acknowledgement is for another heartbeat
-  if (!x.asked(289, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(289)
-  if (!x.asked(290, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(290) // this site is being retired
+  if (!x.asked(301, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(301)
+  if (!x.asked(302, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(302) // this site is being retired
   // the lease is over
   if (!x.asked(
-    291,
+    303,
     request !== 'OfHeartbeat' ||
       !timesLeaseFromHeartbeat(x) ||
-      x.left('spec/ticket/lease.mu:93:69', pendingLease) > 0 && x.left('spec/ticket/lease.mu:93:97', expires) > 0,
-  )) return x.refuse(291)
-  state.acked = x.wrote(292, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(293, blank && discountsBlankMembers(x) && !state.confirmed)) {
-    state.blanks = x.wrote(294, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket/lease.mu:109:69', pendingLease) > 0 && x.left('spec/ticket/lease.mu:109:97', expires) > 0,
+  )) return x.refuse(303)
+  state.acked = x.wrote(304, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(305, blank && discountsBlankMembers(x) && !state.confirmed)) {
+    state.blanks = x.wrote(306, union(state.blanks, setOf<NodeId>([peer])))
   }
-  state.unanswered = x.wrote(295, without(state.unanswered, setOf<NodeId>([peer])))
-  if (x.asked(296, subset(sites(x), state.acked))) {
+  state.unanswered = x.wrote(307, without(state.unanswered, setOf<NodeId>([peer])))
+  if (x.asked(308, subset(sites(x), state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(297, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+  if (x.asked(309, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
     state.unanswered = x.wrote(
-      298,
+      310,
       isSoleOwner(x) && !has(state.armed, commit) ? emptySet<NodeId>() : without(sites(x), state.acked),
     )
-    if (x.asked(299, !isSoleOwner(x))) {
-      if (x.asked(300, has(state.armed, commit))) {
+    if (x.asked(311, !isSoleOwner(x))) {
+      if (x.asked(312, has(state.armed, commit))) {
         x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
       }
-    } else if (x.asked(301, wereBoundTogether(x))) {
+    } else if (x.asked(313, wereBoundTogether(x))) {
       confirm(x)
     } else {
-      state.ackedBefore = x.wrote(302, union(state.ackedBefore, state.acked))
+      state.ackedBefore = x.wrote(314, union(state.ackedBefore, state.acked))
       sendHeartbeat(x)
     }
-  } else if (x.asked(303, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(315, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(304, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(316, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(305, subset(members(x), state.acked))) {
-    state.asked = x.wrote(306, null)
+  if (x.asked(317, subset(members(x), state.acked))) {
+    state.asked = x.wrote(318, null)
     x.cancel(retryTimeout)
   }
 }
@@ -1262,17 +1320,23 @@ function onHeartbeat(
   peer: NodeId,
 ): void {
   const { state } = x
-  if (!x.asked(307, !isSilent(x))) return x.refuse(307) // another partition may act for this site
+  if (!x.asked(319, !isSilent(x))) return x.refuse(319) // another partition may act for this site
   // the sender may count another majority
-  if (!x.asked(308, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(308)
+  if (!x.asked(320, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(320)
   const other = state.leader !== null && state.leader !== peer
-  if (x.asked(309, isOver(x, theirs))) {
-    if (x.asked(310, catchesUpOnTerm(x))) {
+  if (x.asked(321, isOver(x, theirs))) {
+    if (x.asked(322, catchesUpOnTerm(x))) {
       reject(x, 'TermOutdated', peer)
     }
-  } else if (x.asked(311, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
+  } else if (x.asked(323, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(312, other && theirs < state.term)) {
+    if (x.asked(
+      324,
+      state.phase === 'Leader' && yieldsToMajority(x) && theirs > state.term && state.asked !== 'OfHeartbeat',
+    )) {
+      sendHeartbeat(x)
+    }
+  } else if (x.asked(325, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     promise(x, peer, theirs, leaseOf(x, peer, validFor))
@@ -1283,9 +1347,9 @@ function onHeartbeat(
 /** spec/ticket/lease.mu */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(313, !isSilent(x))) return x.refuse(313) // another partition may act for this site
-  if (!x.asked(314, !isOver(x, theirs))) return x.refuse(314) // the term of the update is over
-  if (x.asked(315, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(326, !isSilent(x))) return x.refuse(326) // another partition may act for this site
+  if (!x.asked(327, !isOver(x, theirs))) return x.refuse(327) // the term of the update is over
+  if (x.asked(328, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -1307,30 +1371,30 @@ function onDelay(x: TicketWork): void {
  */
 function onEligibilityChecked(x: TicketWork, { obstacle, available }: EligibilityChecked): void {
   const { config, self, state } = x
-  if (!x.asked(316, state.consulting)) return x.refuse(316) // it is decided
-  state.consulting = x.wrote(317, false)
+  if (!x.asked(329, state.consulting)) return x.refuse(329) // it is decided
+  state.consulting = x.wrote(330, false)
   matched: {
     if (obstacle === null) {
       campaign(x, state.reason)
       break matched
     }
     if (obstacle !== null) {
-      if (x.asked(318, isStopping(x) && (available || !state.unverified))) {
+      if (x.asked(331, isStopping(x) && (available || !state.unverified))) {
         campaign(x, state.reason)
         break matched
       }
     }
     if (obstacle !== null) {
-      if (x.asked(319, state.reason === 'Admin')) {
+      if (x.asked(332, state.reason === 'Admin')) {
         x.emit(Declined$({ kind: 'Declined', obstacle }))
-        state.forced = x.wrote(320, false)
+        state.forced = x.wrote(333, false)
         x.cancel(commit)
-        state.reason = x.wrote(321, 'TicketLost')
+        state.reason = x.wrote(334, 'TicketLost')
       }
-      if (x.asked(322, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
-        state.leader = x.wrote(323, null)
+      if (x.asked(335, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
+        state.leader = x.wrote(336, null)
       }
-      if (x.asked(324, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      if (x.asked(337, state.vacant || state.phase === 'Follower' && !state.revoked)) {
         x.arm(retryTimeout, config.timeout)
       }
       break matched
@@ -1346,17 +1410,17 @@ function onRequestVote(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(325, !isSilent(x))) return x.refuse(325) // another partition may act for this site
-  if (!x.asked(326, mayOwn(x, peer))) return x.refuse(326) // the sender is not a site of the registry
+  if (!x.asked(338, !isSilent(x))) return x.refuse(338) // another partition may act for this site
+  if (!x.asked(339, mayOwn(x, peer))) return x.refuse(339) // the sender is not a site of the registry
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !honoursRunningLease(x)
-  if (x.asked(327, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
+  if (x.asked(340, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
   }
   const outdated: boolean = (theirOwned !== null
     ? why !== 'Admin'
     : why === 'TicketLost' || ordersByLastOwned(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
-  if (x.asked(328, state.revoked && outdated)) {
+  if (x.asked(341, state.revoked && outdated)) {
     x.send(
       Rejected$({
         kind: 'Rejected',
@@ -1367,14 +1431,14 @@ function onRequestVote(
       }),
       peer,
     )
-  } else if (x.asked(329, owned && !givenAway)) {
+  } else if (x.asked(342, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
   } else if (x.asked(
-    330,
+    343,
     theirs < knownTerm(x) || guardsPromisedTerm(x) && has(state.armed, expires) && theirs <= state.pledged,
   )) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(331, !has(state.armed, hold))) {
+  } else if (x.asked(344, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
@@ -1387,21 +1451,21 @@ function onVoteForInCandidate(
 ): void {
   const { config, self, state } = x
   // the vote is not for this election
-  if (!x.asked(332, choice !== null && theirs === state.term)) return x.refuse(332)
-  if (!x.asked(333, countsVote(x, peer, incarnation))) return x.refuse(333) // the voter may have another file
-  state.votes = x.wrote(334, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(345, choice !== null && theirs === state.term)) return x.refuse(345)
+  if (!x.asked(346, countsVote(x, peer, incarnation))) return x.refuse(346) // the voter may have another file
+  state.votes = x.wrote(347, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x) && mayOwn(x, peer)
-  if (x.asked(335, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(336, int(state.deferred + 1, 'spec/ticket/election.mu:155:19'))
-    state.votedFor = x.wrote(337, null)
-    state.committed = x.wrote(338, state.term)
-    x.become(339, 'Follower')
+  if (x.asked(348, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(349, int(state.deferred + 1, 'spec/ticket/election.mu:155:19'))
+    state.votedFor = x.wrote(350, null)
+    state.committed = x.wrote(351, state.term)
+    x.become(352, 'Follower')
     x.arm(
       retryTimeout,
       delay(int(3 * config.timeout, 'spec/ticket/election.mu:159:28'), 'spec/ticket/election.mu:159:7'),
     )
   } else if (x.asked(
-    340,
+    353,
     subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:160:48') > size(members(x)),
   )) {
     win(x)
@@ -1416,12 +1480,12 @@ function onVoteForInFollower(
 ): void {
   const { state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(341, isLatest(x, peer, incarnation))) return x.refuse(341)
+  if (!x.asked(354, isLatest(x, peer, incarnation))) return x.refuse(354)
   // the election is over
   if (!x.asked(
-    342,
+    355,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(342)
+  )) return x.refuse(355)
   loseOwner(x, 'StepDown')
 }
 
@@ -1434,34 +1498,34 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(343, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(356, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('the rejection answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(344, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+      if (x.asked(357, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
         x.ignore('the ticket was granted again after that revoke')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(345, owner === self)) {
+      if (x.asked(358, owner === self)) {
         // the peer names this site as the owner
-        if (!x.asked(346, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(346)
+        if (!x.asked(359, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(359)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(347, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(360, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('the peer has not yet received the release')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(348, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
+      if (x.asked(361, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
         x.ignore('the peer has missed the revoke')
         break matched
       }
@@ -1471,21 +1535,21 @@ function onRejectedInCandidate(
       break matched
     }
     if (owner === null) {
-      if (x.asked(349, result === 'YouOutdated')) {
-        x.become(350, 'Init')
+      if (x.asked(362, result === 'YouOutdated')) {
+        x.become(363, 'Init')
         resetForOwner(x, null)
-        state.revoked = x.wrote(351, true)
+        state.revoked = x.wrote(364, true)
         inquireLater(x)
-        state.lastOwned = x.wrote(352, Math.max(state.lastOwned, theirs))
+        state.lastOwned = x.wrote(365, Math.max(state.lastOwned, theirs))
         skipTo(x, theirs)
-        if (x.asked(353, state.granted)) {
+        if (x.asked(366, state.granted)) {
           writeGrant(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(354, 'Follower')
-        state.votedFor = x.wrote(355, null)
+        x.become(367, 'Follower')
+        state.votedFor = x.wrote(368, null)
         x.cancel(retryTimeout)
         x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:216:9', 0))
       }
@@ -1499,40 +1563,57 @@ function onRejectedInCandidate(
  * The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
  * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu)
  */
-function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
-  const { state } = x
+function onRejectedInLeader(
+  x: TicketWork,
+  { result, leader: owner, term: theirs, validFor }: Rejected,
+  peer: NodeId,
+): void {
+  const { self, state } = x
+  if (x.asked(369, yieldsToMajority(x) && state.confirmed && (owner ?? self) !== self && validFor > 0)) {
+    if (x.asked(370, theirs > state.term)) {
+      noteSuccessor(x, peer)
+    }
+    return
+  }
   // the rejection answers an earlier request
   if (!x.asked(
-    356,
+    371,
     catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
-  )) return x.refuse(356)
-  if (!x.asked(357, x.left('spec/ticket/election.mu:226:10', expires) > 0)) return x.refuse(357) // the lease is over
-  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:227:12'))
-  state.lastOwned = x.wrote(358, state.term)
+  )) return x.refuse(371)
+  if (!x.asked(372, x.left('spec/ticket/election.mu:230:10', expires) > 0)) return x.refuse(372) // the lease is over
+  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:231:12'))
+  state.lastOwned = x.wrote(373, state.term)
   sendHeartbeat(x)
 }
 
 /** spec/ticket/election.mu */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(359, !isSite(x))) {
+  if (x.asked(374, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(360, isSilent(x))) {
+  } else if (x.asked(375, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(361, state.leader !== null || state.revoking)) {
+  } else if (x.asked(376, immediate && isGrantPending(x))) {
+    x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
+    endWaits(x)
+    if (x.asked(377, state.confirmed)) {
+      commitTicket(x)
+    } else {
+      sendHeartbeat(x)
+    }
+  } else if (x.asked(378, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(362, !mayOwn(x, self))) {
+  } else if (x.asked(379, !mayOwn(x, self))) {
     x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(363, immediate && discountsBlankMembers(x))
-    if (x.asked(364, immediate)) {
-      x.cancel(commit)
-      x.cancel(stopping)
+    if (x.asked(380, immediate)) {
+      endWaits(x)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '189:18'), 'spec/ticket/election.mu:269:9'))
+      state.forced = x.wrote(381, false)
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '193:18'), 'spec/ticket/election.mu:276:9'))
     }
-    if (x.asked(365, state.phase !== 'Candidate')) {
+    if (x.asked(382, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
@@ -1540,28 +1621,28 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
 
 function onRetryTimeoutInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(366, int(2 * mine(x), '314:8') > size(members(x)))) {
+  if (x.asked(383, int(2 * mine(x), '318:8') > size(members(x)))) {
     win(x)
   } else {
     if (x.asked(
-      367,
-      int(2 * mine(x), '318:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
+      384,
+      int(2 * mine(x), '322:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
     )) {
-      state.committed = x.wrote(368, state.term)
+      state.committed = x.wrote(385, state.term)
     }
-    x.become(369, 'Follower')
-    state.votedFor = x.wrote(370, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '323:7', 0))
+    x.become(386, 'Follower')
+    state.votedFor = x.wrote(387, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '327:7', 0))
   }
 }
 
 function onRetryTimeoutInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(371, state.leader === self)) {
+  if (x.asked(388, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(372, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(389, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
-  } else if (x.asked(373, config.floating && state.committed < 0)) {
+  } else if (x.asked(390, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(retryTimeout, config.renewalFreq)
   } else {
@@ -1579,51 +1660,62 @@ function onRetryTimeoutInLeader(x: TicketWork): void {
 }
 
 /**
+ * Once every lease that it may have promised has ended, a blank member counts like any other.
+ * (spec/ticket/electorate.mu)
+ */
+function endBlankWait(x: TicketWork): void {
+  const { state } = x
+  // the member still waits, or need not
+  if (!x.asked(0, isBlank(x) && !has(state.armed, restartWait) && !lacksAnswers(x) && !isSilent(x))) return
+  state.complete = x.wrote(1, true)
+}
+
+/**
  * A blank member may have promised the lease of a file with longer times than its own.
  * (spec/ticket/electorate.mu)
  */
 function outwaitLongerLeases(x: TicketWork, longest: number): void {
   const { state } = x
   // the wait covers every lease
-  if (!x.asked(0, has(state.armed, restartWait) && longest > state.promisedFor)) return
+  if (!x.asked(2, has(state.armed, restartWait) && longest > state.promisedFor)) return
   x.arm(
     restartWait,
     delay(
       int(
-        int(x.left('spec/ticket/electorate.mu:85:25', restartWait) + longest, 'spec/ticket/electorate.mu:85:25') -
+        int(x.left('spec/ticket/electorate.mu:97:25', restartWait) + longest, 'spec/ticket/electorate.mu:97:25') -
           state.promisedFor,
-        'spec/ticket/electorate.mu:85:25',
+        'spec/ticket/electorate.mu:97:25',
       ),
-      'spec/ticket/electorate.mu:85:5',
+      'spec/ticket/electorate.mu:97:5',
     ),
   )
-  state.promisedFor = x.wrote(1, longest)
+  state.promisedFor = x.wrote(3, longest)
 }
 
 /** spec/ticket/electorate.mu */
 function recordLeaseVersion(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(2, state.electorate !== null)) return // the lease was renewed by the same members
+  if (!x.asked(4, state.electorate !== null)) return // the lease was renewed by the same members
   const it = state.electorate
   if (it !== null) {
-    if (!x.asked(3, state.leaseVersion !== it.version)) return // the lease was renewed by the same members
-    state.leaseVersion = x.wrote(4, it.version)
+    if (!x.asked(5, state.leaseVersion !== it.version)) return // the lease was renewed by the same members
+    state.leaseVersion = x.wrote(6, it.version)
     x.emit(LeaseChecked$({ kind: 'LeaseChecked', facts: leaseFacts(x, true) }))
   } else {}
 }
 
 function clearStoredState(x: TicketWork): void {
   const { config, state } = x
-  state.leader = x.wrote(5, null)
-  state.term = x.wrote(6, 0)
-  state.lastOwned = x.wrote(7, -1)
-  state.revoked = x.wrote(8, false)
-  state.granted = x.wrote(9, false)
-  state.active = x.wrote(10, false)
-  state.revoking = x.wrote(11, false)
-  state.vacant = x.wrote(12, false)
-  state.complete = x.wrote(13, false)
-  state.promisedFor = x.wrote(14, int(config.expire + config.acquireAfter, '265:20'))
+  state.leader = x.wrote(7, null)
+  state.term = x.wrote(8, 0)
+  state.lastOwned = x.wrote(9, -1)
+  state.revoked = x.wrote(10, false)
+  state.granted = x.wrote(11, false)
+  state.active = x.wrote(12, false)
+  state.revoking = x.wrote(13, false)
+  state.vacant = x.wrote(14, false)
+  state.complete = x.wrote(15, false)
+  state.promisedFor = x.wrote(16, int(config.expire + config.acquireAfter, '269:20'))
 }
 
 /**
@@ -1633,10 +1725,10 @@ function clearStoredState(x: TicketWork): void {
  */
 function joinProtocol(x: TicketWork): void {
   const { config, state } = x
-  x.become(15, 'Init')
-  state.complete = x.wrote(16, false)
-  if (x.asked(17, !state.revoked)) {
-    state.committed = x.wrote(18, -1)
+  x.become(17, 'Init')
+  state.complete = x.wrote(18, false)
+  if (x.asked(19, !state.revoked)) {
+    state.committed = x.wrote(20, -1)
   }
   x.arm(
     restartWait,
@@ -1648,8 +1740,8 @@ function joinProtocol(x: TicketWork): void {
       'spec/ticket/floating.mu:40:5',
     ),
   )
-  if (x.asked(19, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '195:16'), 'spec/ticket/floating.mu:41:17'))
+  if (x.asked(21, state.active)) {
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '199:16'), 'spec/ticket/floating.mu:41:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(retryTimeout, config.timeout)
@@ -1661,7 +1753,7 @@ function joinProtocol(x: TicketWork): void {
  * (spec/ticket/floating.mu)
  */
 function leaveProtocol(x: TicketWork): void {
-  x.become(20, 'Init')
+  x.become(22, 'Init')
   resetForOwner(x, null)
   x.cancel(restartWait)
   writeGrant(x, false)
@@ -1680,47 +1772,47 @@ function ownOffer(x: TicketWork): Offer | null {
 function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void {
   const { config, state } = x
   // bids are off, or the peer is not a site
-  if (!x.asked(21, config.assisted && has(sites(x), peer) && mayOwn(x, peer))) return
+  if (!x.asked(23, config.assisted && has(sites(x), peer) && mayOwn(x, peer))) return
   state.takers = x.wrote(
-    22,
+    24,
     wouldTake(peerOffer)
       ? merge(state.takers, mapOf<NodeId, number>([[peer, state.round]]))
       : dropKeys(state.takers, setOf<NodeId>([peer])),
   )
   state.claims = x.wrote(
-    23,
+    25,
     reclaims(peerOffer, state.value)
       ? merge(mapOf<NodeId, number>([[peer, state.round]]), state.claims)
       : dropKeys(state.claims, setOf<NodeId>([peer])),
   )
   // no fail-back is due
   if (!x.asked(
-    24,
+    26,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '207:19'), 'spec/ticket/bidding.mu:40:5'))
+  x.arm(damping, delay(int(5 * config.expire, '211:19'), 'spec/ticket/bidding.mu:40:5'))
   release(x)
 }
 
 /** spec/ticket/handover.mu */
 function release(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(25, !state.releasing)) return // a release is in progress
-  state.releasing = x.wrote(26, true)
+  if (!x.asked(27, !state.releasing)) return // a release is in progress
+  state.releasing = x.wrote(28, true)
   drain(x)
 }
 
 /** spec/ticket/handover.mu */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(27, state.released !== null)) return // the ticket has an owner again
+  if (!x.asked(29, state.released !== null)) return // the ticket has an owner again
   const last2 = state.released
   if (last2 !== null) {
     x.send(
       VoteFor$({ kind: 'VoteFor', leader: null, term: last2, offer: null, incarnation: ownIncarnation(x) }),
       others(x),
     )
-    if (x.asked(28, !state.leaving)) {
+    if (x.asked(30, !state.leaving)) {
       x.arm(announce, config.timeout)
     }
   } else {}
@@ -1729,11 +1821,11 @@ function announceRelease(x: TicketWork): void {
 /** spec/ticket/handover.mu */
 function markRevoked(x: TicketWork, last2: number): void {
   const { state } = x
-  state.committed = x.wrote(29, last2)
-  state.lastOwned = x.wrote(30, last2)
-  x.become(31, 'Init')
+  state.committed = x.wrote(31, last2)
+  state.lastOwned = x.wrote(32, last2)
+  x.become(33, 'Init')
   resetForOwner(x, null)
-  state.revoked = x.wrote(32, true)
+  state.revoked = x.wrote(34, true)
   inquireLater(x)
   writeGrant(x, false)
 }
@@ -1741,15 +1833,15 @@ function markRevoked(x: TicketWork, last2: number): void {
 /** spec/ticket/handover.mu */
 function revoke(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(33, !state.revoking)) return // a revoke is in progress
-  state.revoking = x.wrote(34, true)
+  if (!x.asked(35, !state.revoking)) return // a revoke is in progress
+  state.revoking = x.wrote(36, true)
   drain(x)
 }
 
 /** spec/ticket/handover.mu */
 function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
-  if (x.asked(35, config.assisted)) {
+  if (x.asked(37, config.assisted)) {
     x.emit(Delegate$({ kind: 'Delegate', command, owners: setOf<NodeId>([owner]), term: state.term }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
@@ -1763,14 +1855,14 @@ function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
-  if (!x.asked(36, !(renewsInheritedGrant(x) && has(state.armed, inherited)))) return
-  if (x.asked(37, state.granted && config.reports)) {
+  if (!x.asked(38, !(renewsInheritedGrant(x) && has(state.armed, inherited)))) return
+  if (x.asked(39, state.granted && config.reports)) {
     x.emit(DrainTicket$({
       kind: 'DrainTicket',
       term: state.term,
       validFor: x.left('spec/ticket/handover.mu:137:40', expires),
     }))
-  } else if (x.asked(38, state.granted)) {
+  } else if (x.asked(40, state.granted)) {
     writeGrant(x, false)
   }
   handOver(x)
@@ -1779,33 +1871,33 @@ function drain(x: TicketWork): void {
 /** Completes the revoke, release or shutdown that waited for the resources to stop. (spec/ticket/handover.mu) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
-  if (!x.asked(39, !state.active)) return // resources may still be active
+  if (!x.asked(41, !state.active)) return // resources may still be active
   x.cancel(hold)
   x.cancel(grace)
-  if (x.asked(40, state.revoking && state.leader === self)) {
+  if (x.asked(42, state.revoking && state.leader === self)) {
     markRevoked(x, state.term)
-  } else if (x.asked(41, (state.leaving || state.releasing) && state.leader === self)) {
+  } else if (x.asked(43, (state.leaving || state.releasing) && state.leader === self)) {
     loseOwner(x, 'StepDown')
     x.cancel(delayTimer)
-    state.released = x.wrote(42, state.term)
+    state.released = x.wrote(44, state.term)
     announceRelease(x)
-    if (x.asked(43, !state.leaving)) {
+    if (x.asked(45, !state.leaving)) {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '203:37'), '203:19') + config.timeout, '203:19'),
+          int(int(config.timeout * int(config.retries + 1, '207:37'), '207:19') + config.timeout, '207:19'),
           'spec/ticket/handover.mu:156:24',
         ),
       )
     }
-    state.term = x.wrote(44, int(state.term + 1, 'spec/ticket/handover.mu:158:15'))
+    state.term = x.wrote(46, int(state.term + 1, 'spec/ticket/handover.mu:158:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
-  if (x.asked(45, state.revoking && state.revoked && state.asked === null)) {
+  if (x.asked(47, state.revoking && state.revoked && state.asked === null)) {
     beginRequest(x, 'OfRevoke')
     sendRequest(x, 'OfRevoke', others(x))
   }
-  if (x.asked(46, state.revoked && !revokesByMajority(x))) {
+  if (x.asked(48, state.revoked && !revokesByMajority(x))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
   exit(x)
@@ -1814,13 +1906,13 @@ function handOver(x: TicketWork): void {
 /** spec/ticket/handover.mu */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
-  if (x.asked(47, state.revoking)) {
+  if (x.asked(49, state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result }))
   }
-  if (x.asked(48, state.revoking && same(result, Success$({ kind: 'Success' })))) {
+  if (x.asked(50, state.revoking && same(result, Success$({ kind: 'Success' })))) {
     x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
   }
-  state.revoking = x.wrote(49, false)
+  state.revoking = x.wrote(51, false)
 }
 
 /**
@@ -1829,17 +1921,17 @@ function endRevoke(x: TicketWork, result: Result): void {
  */
 function exit(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(50, state.leaving)) return // no shutdown waits
-  state.leaving = x.wrote(51, false)
-  state.retired = x.wrote(52, true)
+  if (!x.asked(52, state.leaving)) return // no shutdown waits
+  state.leaving = x.wrote(53, false)
+  state.retired = x.wrote(54, true)
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
 /** Grants or revokes the ticket in the CIB of this site. (spec/ticket/site-grant.mu) */
 function writeGrant(x: TicketWork, grant: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(53, has(config.sites, self))) return // an arbitrator has no CIB
-  state.granted = x.wrote(54, grant)
+  if (!x.asked(55, has(config.sites, self))) return // an arbitrator has no CIB
+  state.granted = x.wrote(56, grant)
   x.emit(WriteTicket$({
     kind: 'WriteTicket',
     granted: grant,
@@ -1849,12 +1941,12 @@ function writeGrant(x: TicketWork, grant: boolean): void {
     awaited: state.active && !grant,
   }))
   x.cancel(inherited)
-  if (x.asked(55, grant)) {
-    state.active = x.wrote(56, true)
-    state.unverified = x.wrote(57, false)
+  if (x.asked(57, grant)) {
+    state.active = x.wrote(58, true)
+    state.unverified = x.wrote(59, false)
     x.cancel(grace)
     x.cancel(hold)
-  } else if (x.asked(58, !config.reports)) {
+  } else if (x.asked(60, !config.reports)) {
     allowForStop(x)
   }
 }
@@ -1865,9 +1957,9 @@ function writeGrant(x: TicketWork, grant: boolean): void {
  */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(59, !waitsForStop(x))) {
-    state.active = x.wrote(60, false)
-  } else if (x.asked(61, state.active && !has(state.armed, grace))) {
+  if (x.asked(61, !waitsForStop(x))) {
+    state.active = x.wrote(62, false)
+  } else if (x.asked(63, state.active && !has(state.armed, grace))) {
     x.arm(grace, config.acquireAfter)
   }
 }
@@ -1875,10 +1967,10 @@ function allowForStop(x: TicketWork): void {
 /** spec/ticket/status-exchange.mu */
 function inquireLater(x: TicketWork): void {
   const { config } = x
-  if (x.asked(62, config.inquires && learnsMissedGrants(x) && isSite(x))) {
+  if (x.asked(64, config.inquires && learnsMissedGrants(x) && isSite(x))) {
     x.arm(
       inquiry,
-      delay(int(config.timeout * int(config.retries + 1, '209:37'), '209:19'), 'spec/ticket/status-exchange.mu:62:64'),
+      delay(int(config.timeout * int(config.retries + 1, '213:37'), '213:19'), 'spec/ticket/status-exchange.mu:62:64'),
     )
   }
 }
@@ -1886,11 +1978,11 @@ function inquireLater(x: TicketWork): void {
 /** This member has missed the first grant, or one that followed the revoke. (spec/ticket/status-exchange.mu) */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
-  state.revoked = x.wrote(63, false)
-  state.vacant = x.wrote(64, true)
-  state.lastOwned = x.wrote(65, owned)
-  if (x.asked(66, state.asked === 'OfRevoke')) {
-    state.asked = x.wrote(67, null)
+  state.revoked = x.wrote(65, false)
+  state.vacant = x.wrote(66, true)
+  state.lastOwned = x.wrote(67, owned)
+  if (x.asked(68, state.asked === 'OfRevoke')) {
+    state.asked = x.wrote(69, null)
   }
 }
 
@@ -1904,29 +1996,41 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   const margin: number = source === owner ? stopTimeOf(x, owner) : 0
   const promised: number = promiseCoversStop(x)
     ? Math.max(
-        x.left('spec/ticket/lease.mu:17:52', expires),
-        int(plausible(x, validFor, source) + margin, 'spec/ticket/lease.mu:17:67'),
+        x.left('spec/ticket/lease.mu:18:52', expires),
+        int(plausible(x, validFor, source) + margin, 'spec/ticket/lease.mu:18:67'),
       )
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
-  x.become(68, 'Follower')
+  x.become(70, 'Follower')
   resetForOwner(x, owner)
-  if (x.asked(69, guardsPromisedTerm(x))) {
-    state.pledged = x.wrote(70, latest)
+  if (x.asked(71, guardsPromisedTerm(x))) {
+    state.pledged = x.wrote(72, latest)
   }
-  if (x.asked(71, source === owner)) {
+  if (x.asked(73, source === owner)) {
     x.cancel(damping)
   }
-  state.revoked = x.wrote(72, false)
-  state.lastOwned = x.wrote(73, Math.max(state.lastOwned, theirs))
-  state.term = x.wrote(74, keepsTermsInOrder(x) ? state.lastOwned : theirs)
-  x.arm(expires, delay(promised, 'spec/ticket/lease.mu:26:5'))
-  if (x.asked(75, state.granted)) {
+  state.revoked = x.wrote(74, false)
+  state.lastOwned = x.wrote(75, Math.max(state.lastOwned, theirs))
+  state.term = x.wrote(76, keepsTermsInOrder(x) ? state.lastOwned : theirs)
+  x.arm(expires, delay(promised, 'spec/ticket/lease.mu:27:5'))
+  if (x.asked(77, state.granted)) {
     writeGrant(x, false)
   }
-  state.committed = x.wrote(76, Math.min(state.committed, theirs))
+  state.committed = x.wrote(78, Math.min(state.committed, theirs))
   endRevoke(x, Redirect$({ kind: 'Redirect', owner }))
   exit(x)
+}
+
+/** spec/ticket/lease.mu */
+function endLease(x: TicketWork): void {
+  const { config, state } = x
+  if (x.asked(79, withholdsVoteWhileActive(x) && state.active)) {
+    x.arm(
+      hold,
+      delay(Math.max(x.left('spec/ticket/lease.mu:43:65', hold), config.acquireAfter), 'spec/ticket/lease.mu:43:48'),
+    )
+  }
+  loseOwner(x, 'Reacquire')
 }
 
 /**
@@ -1936,37 +2040,37 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
 function loseOwner(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
-  state.committed = x.wrote(77, state.term)
-  x.become(78, 'Follower')
+  state.committed = x.wrote(80, state.term)
+  x.become(81, 'Follower')
   resetForOwner(x, null)
-  state.vacant = x.wrote(79, tracksVacancy(x))
-  if (!x.asked(80, isSite(x))) return // an arbitrator only votes
+  state.vacant = x.wrote(82, tracksVacancy(x))
+  if (!x.asked(83, isSite(x))) return // an arbitrator only votes
   writeGrant(x, false)
-  state.reason = x.wrote(81, why)
-  if (x.asked(82, electsEarly(x) && last2 !== self)) {
-    state.former = x.wrote(83, last2)
+  state.reason = x.wrote(84, why)
+  if (x.asked(85, electsEarly(x) && last2 !== self)) {
+    state.former = x.wrote(86, last2)
   }
-  if (x.asked(84, state.former !== null && size(sites(x)) === 2)) {
+  if (x.asked(87, state.former !== null && size(sites(x)) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/lease.mu:62:71', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/lease.mu:65:71', 0))
   }
 }
 
 /** spec/ticket/lease.mu */
 function sendHeartbeat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(85, timesLeaseFromHeartbeat(x))) {
-    state.takers = x.wrote(86, keepPairs(state.takers, (n, last2) => last2 === state.round))
+  if (x.asked(88, timesLeaseFromHeartbeat(x))) {
+    state.takers = x.wrote(89, keepPairs(state.takers, (n, last2) => last2 === state.round))
     state.round = x.wrote(
-      87,
-      mod(int(state.round + 1, 'spec/ticket/lease.mu:68:17'), config.rounds, 'spec/ticket/lease.mu:68:16'),
+      90,
+      mod(int(state.round + 1, 'spec/ticket/lease.mu:71:17'), config.rounds, 'spec/ticket/lease.mu:71:16'),
     )
     x.arm(
       pendingLease,
       delay(
-        int(config.expire - div(int(2 * config.expire, '193:52'), config.drift, '193:52'), '193:36'),
-        'spec/ticket/lease.mu:69:7',
+        int(config.expire - div(int(2 * config.expire, '197:52'), config.drift, '197:52'), '197:36'),
+        'spec/ticket/lease.mu:72:7',
       ),
     )
   }
@@ -1975,12 +2079,24 @@ function sendHeartbeat(x: TicketWork): void {
 }
 
 /**
+ * An owner whose clocks all stood still in a pause learns only from the others that its lease has ended.
+ * (spec/ticket/lease.mu)
+ */
+function noteSuccessor(x: TicketWork, peer: NodeId): void {
+  const { state } = x
+  state.deserters = x.wrote(91, union(state.deserters, setOf<NodeId>([peer])))
+  if (x.asked(92, isMajority(x, state.deserters))) {
+    endLease(x)
+  }
+}
+
+/**
  * Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
  * (spec/ticket/lease.mu)
  */
 function markComplete(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(88, discountsBlankMembers(x))
+  state.complete = x.wrote(93, discountsBlankMembers(x))
   x.cancel(restartWait)
 }
 
@@ -1993,26 +2109,28 @@ function confirm(x: TicketWork): void {
   x.arm(
     expires,
     delay(
-      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:139:55', pendingLease) : config.expire,
-      'spec/ticket/lease.mu:139:5',
+      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:156:55', pendingLease) : config.expire,
+      'spec/ticket/lease.mu:156:5',
     ),
   )
   x.cancel(pendingLease)
-  state.confirmed = x.wrote(89, true)
-  state.promisedFor = x.wrote(90, int(config.expire + config.acquireAfter, 'spec/ticket/lease.mu:142:20'))
+  state.confirmed = x.wrote(94, true)
+  state.deserters = x.wrote(95, emptySet<NodeId>())
+  state.stepped = x.wrote(96, false)
+  state.promisedFor = x.wrote(97, int(config.expire + config.acquireAfter, 'spec/ticket/lease.mu:161:20'))
   recordLeaseVersion(x)
-  state.forced = x.wrote(91, false)
+  state.forced = x.wrote(98, false)
   markComplete(x)
   x.arm(renew, config.renewalFreq)
   beginRequest(x, 'OfUpdate')
   sendRequest(x, 'OfUpdate', others(x))
   x.cancel(inherited)
-  if (x.asked(92, !state.willing)) {
-    state.releasing = x.wrote(93, true)
+  if (x.asked(99, !state.willing)) {
+    state.releasing = x.wrote(100, true)
   }
-  if (x.asked(94, state.revoking || state.leaving || state.releasing)) {
+  if (x.asked(101, state.revoking || state.leaving || state.releasing)) {
     drain(x)
-  } else if (x.asked(95, has(state.armed, commit) || has(state.armed, stopping))) {
+  } else if (x.asked(102, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
@@ -2023,28 +2141,31 @@ function confirm(x: TicketWork): void {
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own the ticket, or may still be stopping
-  if (!x.asked(96, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  if (!x.asked(103, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // the ticket is being handed over
-  if (!x.asked(97, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  // the lease is over
-  if (!x.asked(98, !timesLeaseFromHeartbeat(x) || x.left('spec/ticket/lease.mu:165:43', expires) > 0)) return
-  if (x.asked(99, !state.granted)) {
+  if (!x.asked(104, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
+  // the lease may be over
+  if (!x.asked(
+    105,
+    !state.stepped && (!timesLeaseFromHeartbeat(x) || x.left('spec/ticket/lease.mu:184:60', expires) > 0),
+  )) return
+  if (x.asked(106, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
-  state.unanswered = x.wrote(100, emptySet<NodeId>())
+  state.unanswered = x.wrote(107, emptySet<NodeId>())
   writeGrant(x, true)
 }
 
 /** Follows the owner for a whole lease, and stores the length of that promise. (spec/ticket/lease.mu) */
 function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): void {
   const { config, state } = x
-  if (x.asked(101, promiseCoversStop(x))) {
-    const length = int(Math.max(lease, config.expire) + stopTimeOf(x, owner), 'spec/ticket/lease.mu:200:20')
-    const coversEarlier = x.left('spec/ticket/lease.mu:201:27', expires) <= length &&
+  if (x.asked(108, promiseCoversStop(x))) {
+    const length = int(Math.max(lease, config.expire) + stopTimeOf(x, owner), 'spec/ticket/lease.mu:223:20')
+    const coversEarlier = x.left('spec/ticket/lease.mu:224:27', expires) <= length &&
       !has(state.armed, hold) &&
       !isBlank(x)
-    if (x.asked(102, length > state.promisedFor || coversEarlier)) {
-      state.promisedFor = x.wrote(103, length)
+    if (x.asked(109, length > state.promisedFor || coversEarlier)) {
+      state.promisedFor = x.wrote(110, length)
     }
   }
   follow(x, owner, theirs, lease, owner)
@@ -2057,21 +2178,21 @@ function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): v
  */
 function recallPromise(x: TicketWork): void {
   const { config } = x
-  if (!x.asked(104, promisee(x) !== null)) return // this member has forgotten nothing, or knows of no owner
+  if (!x.asked(111, promisee(x) !== null)) return // this member has forgotten nothing, or knows of no owner
   const owner = promisee(x)
   if (owner !== null) {
-    if (!x.asked(105, isBlank(x))) return // this member has forgotten nothing, or knows of no owner
-    if (!x.asked(106, termOwnedSinceStart(x, owner) !== null)) return // the owner's lease may be an earlier one
+    if (!x.asked(112, isBlank(x))) return // this member has forgotten nothing, or knows of no owner
+    if (!x.asked(113, termOwnedSinceStart(x, owner) !== null)) return // the owner's lease may be an earlier one
     const owned = termOwnedSinceStart(x, owner)
     if (owned !== null) {
-      if (!x.asked(107, !isOver(x, owned))) return // the owner's lease may be an earlier one
+      if (!x.asked(114, !isOver(x, owned))) return // the owner's lease may be an earlier one
       promise(
         x,
         owner,
         owned,
         Math.max(
           leaseOf(x, owner, config.expire),
-          int(x.left('spec/ticket/lease.mu:225:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:225:62'),
+          int(x.left('spec/ticket/lease.mu:248:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:248:62'),
         ),
       )
       markComplete(x)
@@ -2082,7 +2203,7 @@ function recallPromise(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(108, !has(state.armed, hold))) return // resources may still be active here
+  if (!x.asked(115, !has(state.armed, hold))) return // resources may still be active here
   x.send(
     Ack$({
       kind: 'Ack',
@@ -2100,21 +2221,21 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
 /** Sets the owner, and ends any election, request, lease and release in progress. */
 function resetForOwner(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
-  state.leader = x.wrote(109, owner)
-  state.votedFor = x.wrote(110, null)
-  state.asked = x.wrote(111, null)
-  state.acked = x.wrote(112, emptySet<NodeId>())
-  state.blanks = x.wrote(113, emptySet<NodeId>())
-  state.forced = x.wrote(114, false)
-  state.vacant = x.wrote(115, false)
-  state.retry = x.wrote(116, 0)
-  state.releasing = x.wrote(117, false)
-  state.consulting = x.wrote(118, false)
-  state.grantWaits = x.wrote(119, false)
-  state.former = x.wrote(120, null)
-  state.deferred = x.wrote(121, 0)
-  state.released = x.wrote(122, null)
-  state.pledged = x.wrote(123, 0)
+  state.leader = x.wrote(116, owner)
+  state.votedFor = x.wrote(117, null)
+  state.asked = x.wrote(118, null)
+  state.acked = x.wrote(119, emptySet<NodeId>())
+  state.blanks = x.wrote(120, emptySet<NodeId>())
+  state.forced = x.wrote(121, false)
+  state.vacant = x.wrote(122, false)
+  state.retry = x.wrote(123, 0)
+  state.releasing = x.wrote(124, false)
+  state.consulting = x.wrote(125, false)
+  state.grantWaits = x.wrote(126, false)
+  state.former = x.wrote(127, null)
+  state.deferred = x.wrote(128, 0)
+  state.released = x.wrote(129, null)
+  state.pledged = x.wrote(130, 0)
   x.cancel(announce)
   x.cancel(abstain)
   x.cancel(expires)
@@ -2133,19 +2254,19 @@ function resetForOwner(x: TicketWork, owner: NodeId | null): void {
  */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
-  if (!x.asked(124, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
+  if (!x.asked(131, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
   // the other sites go first
-  if (!x.asked(125, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
-  state.grantWaits = x.wrote(126, (state.grantWaits || why === 'Admin') && !mayStand(x, why))
-  if (x.asked(127, !mayStand(x, why))) {
-    if (x.asked(128, why === 'Admin')) {
+  if (!x.asked(132, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
+  state.grantWaits = x.wrote(133, (state.grantWaits || why === 'Admin') && !mayStand(x, why))
+  if (x.asked(134, !mayStand(x, why))) {
+    if (x.asked(135, why === 'Admin')) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
     x.arm(retryTimeout, config.timeout)
-  } else if (x.asked(129, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
-    if (!x.asked(130, why === 'Admin' || !state.consulting)) return // it has asked
-    state.reason = x.wrote(131, why)
-    state.consulting = x.wrote(132, true)
+  } else if (x.asked(136, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
+    if (!x.asked(137, why === 'Admin' || !state.consulting)) return // it has asked
+    state.reason = x.wrote(138, why)
+    state.consulting = x.wrote(139, true)
     x.emit(CheckEligibility$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
@@ -2158,23 +2279,23 @@ function elect(x: TicketWork, why: Reason): void {
  */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.consulting = x.wrote(133, false)
-  if (x.asked(134, state.committed >= state.term)) {
-    state.term = x.wrote(135, int(state.term + 1, 'spec/ticket/election.mu:60:36'))
+  state.consulting = x.wrote(140, false)
+  if (x.asked(141, state.committed >= state.term)) {
+    state.term = x.wrote(142, int(state.term + 1, 'spec/ticket/election.mu:60:36'))
   }
   state.term = x.wrote(
-    136,
+    143,
     Math.max(
       state.term,
       int(state.spent + 1, 'spec/ticket/election.mu:61:23'),
       int(state.lastOwned + 1, 'spec/ticket/election.mu:61:38'),
     ),
   )
-  x.become(137, 'Candidate')
-  state.leader = x.wrote(138, null)
-  state.votedFor = x.wrote(139, self)
-  state.votes = x.wrote(140, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(141, why)
+  x.become(144, 'Candidate')
+  state.leader = x.wrote(145, null)
+  state.votedFor = x.wrote(146, self)
+  state.votes = x.wrote(147, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(148, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(
@@ -2195,9 +2316,9 @@ function campaign(x: TicketWork, why: Reason): void {
  */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
-  state.term = x.wrote(142, Math.max(state.term, theirs))
-  if (x.asked(143, skipsContestedTerms(x))) {
-    state.committed = x.wrote(144, state.term)
+  state.term = x.wrote(149, Math.max(state.term, theirs))
+  if (x.asked(150, skipsContestedTerms(x))) {
+    state.committed = x.wrote(151, state.term)
   }
 }
 
@@ -2219,8 +2340,8 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
 /** spec/ticket/election.mu */
 function recordVote(x: TicketWork, choice: NodeId): void {
   const { state } = x
-  state.spent = x.wrote(145, state.term)
-  state.spentOn = x.wrote(146, choice)
+  state.spent = x.wrote(152, state.term)
+  state.spentOn = x.wrote(153, choice)
 }
 
 /**
@@ -2230,16 +2351,16 @@ function recordVote(x: TicketWork, choice: NodeId): void {
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, state } = x
   const newer = theirs > state.term
-  if (x.asked(147, newer)) {
-    state.term = x.wrote(148, theirs)
-    state.votedFor = x.wrote(149, null)
+  if (x.asked(154, newer)) {
+    state.term = x.wrote(155, theirs)
+    state.votedFor = x.wrote(156, null)
   }
-  state.votedFor = x.wrote(150, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
-  if (x.asked(151, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
+  state.votedFor = x.wrote(157, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(158, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
     recordVote(x, peer)
   }
-  if (x.asked(152, !has(state.armed, expires))) {
-    state.leader = x.wrote(153, null)
+  if (x.asked(159, !has(state.armed, expires))) {
+    state.leader = x.wrote(160, null)
     x.cancel(lost)
   }
   const own = ownOffer(x)
@@ -2255,11 +2376,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     peer,
   )
   // this member has no election of its own to postpone
-  if (!x.asked(154, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(155, !has(state.armed, expires))) return // the owner is reacquiring the ticket
-  x.become(156, 'Follower')
+  if (!x.asked(161, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(162, !has(state.armed, expires))) return // the owner is reacquiring the ticket
+  x.become(163, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(157, isSite(x))) {
+  if (x.asked(164, isSite(x))) {
     x.arm(retryTimeout, config.timeout)
   }
 }
@@ -2268,24 +2389,24 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(sites(x), keysOf(state.votes))
-  const waits = x.left('spec/ticket/election.mu:237:17', commit)
+  const waits = x.left('spec/ticket/election.mu:241:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  if (x.asked(158, votesOncePerTerm(x))) {
+  if (x.asked(165, votesOncePerTerm(x))) {
     recordVote(x, self)
   }
-  x.become(159, 'Leader')
+  x.become(166, 'Leader')
   resetForOwner(x, self)
-  state.forced = x.wrote(160, vouched)
-  state.revoked = x.wrote(161, false)
-  state.committed = x.wrote(162, state.term)
-  state.lastOwned = x.wrote(163, state.term)
-  if (x.asked(164, !safe)) {
-    x.arm(commit, delay(waits, 'spec/ticket/election.mu:247:19'))
+  state.forced = x.wrote(167, vouched)
+  state.revoked = x.wrote(168, false)
+  state.committed = x.wrote(169, state.term)
+  state.lastOwned = x.wrote(170, state.term)
+  if (x.asked(171, !safe)) {
+    x.arm(commit, delay(waits, 'spec/ticket/election.mu:251:19'))
   }
   x.arm(
     expires,
@@ -2294,33 +2415,41 @@ function win(x: TicketWork): void {
         ? int(
             config.expire -
               div(
-                int(2 * config.expire, 'spec/ticket/election.mu:248:71'),
+                int(2 * config.expire, 'spec/ticket/election.mu:252:71'),
                 config.drift,
-                'spec/ticket/election.mu:248:71',
+                'spec/ticket/election.mu:252:71',
               ),
-            'spec/ticket/election.mu:248:55',
+            'spec/ticket/election.mu:252:55',
           )
         : config.expire,
-      'spec/ticket/election.mu:248:5',
+      'spec/ticket/election.mu:252:5',
     ),
   )
   sendHeartbeat(x)
 }
 
+/** An operator asserts that no other site owns the ticket. (spec/ticket/election.mu) */
+function endWaits(x: TicketWork): void {
+  const { state } = x
+  state.forced = x.wrote(172, discountsBlankMembers(x) && !(state.phase === 'Leader' && state.confirmed))
+  x.cancel(commit)
+  x.cancel(stopping)
+}
+
 /** Begins to collect acknowledgements for a request. */
 function beginRequest(x: TicketWork, request: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(165, request)
-  state.acked = x.wrote(166, setOf<NodeId>([self]))
-  state.blanks = x.wrote(167, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(168, 0)
+  state.asked = x.wrote(173, request)
+  state.acked = x.wrote(174, setOf<NodeId>([self]))
+  state.blanks = x.wrote(175, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(176, 0)
   x.arm(retryTimeout, config.timeout)
 }
 
 function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
   const { config, state } = x
   if (request === 'OfHeartbeat') {
-    const valid: number = promisesFullLease(x) ? config.expire : x.left('spec/ticket/ticket.mu:339:68', expires)
+    const valid: number = promisesFullLease(x) ? config.expire : x.left('spec/ticket/ticket.mu:343:68', expires)
     x.send(
       Heartbeat$({
         kind: 'Heartbeat',
@@ -2333,7 +2462,7 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
     )
   } else if (request === 'OfUpdate') {
     x.send(
-      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:342:47', expires) }),
+      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:346:47', expires) }),
       recipients,
     )
   } else {
@@ -2351,18 +2480,18 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
 
 function retransmit(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(169, state.asked !== null)) return // no request is outstanding
+  if (!x.asked(177, state.asked !== null)) return // no request is outstanding
   const request = state.asked
   if (request !== null) {
-    if (x.asked(170, state.retry < config.retries)) {
-      state.retry = x.wrote(171, int(state.retry + 1, '370:16'))
+    if (x.asked(178, state.retry < config.retries)) {
+      state.retry = x.wrote(179, int(state.retry + 1, '374:16'))
       sendRequest(x, request, without(members(x), state.acked))
       x.arm(retryTimeout, config.timeout)
     } else {
-      state.asked = x.wrote(172, null)
-      if (x.asked(173, request === 'OfHeartbeat')) {
+      state.asked = x.wrote(180, null)
+      if (x.asked(181, request === 'OfHeartbeat')) {
         sendHeartbeat(x)
-      } else if (x.asked(174, request === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(182, request === 'OfRevoke' && state.revoking)) {
         x.arm(retryTimeout, config.timeout)
       }
     }
@@ -2429,6 +2558,14 @@ function keepsTermsInOrder(x: TicketGiven): boolean {
  * (spec/ticket/registry-rules.mu)
  */
 function discountsBlankMembers(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * An owner ends its lease when a majority names another owner of a later term. boothd keeps it until it expires.
+ * (spec/ticket/registry-rules.mu)
+ */
+function yieldsToMajority(x: TicketGiven): boolean {
   return strict(x)
 }
 
@@ -2510,6 +2647,14 @@ function pollsOffers(x: TicketGiven): boolean {
  * the ticket. (spec/ticket/registry-rules.mu)
  */
 function revokesOldGrant(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
+ * A site whose cluster has a grant by hand stands for election, so that a lease replaces that grant.
+ * (spec/ticket/registry-rules.mu)
+ */
+function keepsHandGrant(x: TicketGiven): boolean {
   return strict(x)
 }
 
@@ -2622,6 +2767,17 @@ function known({ state }: TicketReading, peer: NodeId): KnownPeer | null {
 }
 
 /**
+ * Whether this site has no state, and has not heard from a member that may know of an owner. Time does not end that.
+ * (spec/ticket/electorate.mu)
+ */
+function lacksAnswers(x: TicketReading): boolean {
+  const { state } = x
+  const it = state.electorate
+  if (it !== null) return isBlank(x) && size(it.unheard) !== 0
+  return false
+}
+
+/**
  * A site that has only its own file does not know which majority a running lease has. It may ask only for a ticket that is new, as
  * far as it knows, and only because of an operator's grant or bid. (spec/ticket/electorate.mu)
  */
@@ -2637,11 +2793,16 @@ function mayStand(x: TicketReading, why: Reason): boolean {
     }
   }
   if (it !== null) {
+    if (lacksAnswers(x)) {
+      return state.forced
+    }
+  }
+  if (it !== null) {
     return it.basis === 'Shared' ||
       state.forced ||
       it.basis === 'OwnFile' && state.lastOwned < 0 && (why === 'Admin' || state.offer !== null)
   }
-  return unmatched('spec/ticket/electorate.mu:26:36')
+  return unmatched('spec/ticket/electorate.mu:29:36')
 }
 
 /**
@@ -2701,7 +2862,7 @@ function plausible(x: TicketReading, validFor: number, source: NodeId): number {
     if (it.hasOtherUnit) {
       return Math.min(
         validFor,
-        int(it.expire + int(2 * it.acquireAfter, 'spec/ticket/electorate.mu:55:85'), 'spec/ticket/electorate.mu:55:73'),
+        int(it.expire + int(2 * it.acquireAfter, 'spec/ticket/electorate.mu:59:85'), 'spec/ticket/electorate.mu:59:73'),
       )
     }
   }
@@ -2731,6 +2892,7 @@ function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
     version: state.phase === 'Leader' && state.confirmed || state.granted || has(state.armed, hold)
       ? state.leaseVersion
       : null,
+    promisedTerm: state.pledged,
   })
 }
 
@@ -2769,7 +2931,7 @@ function isSilent({ config, state }: TicketReading): boolean {
 /** Whether site `a` wins a tie against site `b`. */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '227:73') < valueAt(config.positions, b, '227:95')
+    ? valueAt(config.positions, a, '231:73') < valueAt(config.positions, b, '231:95')
     : a < b
 }
 
@@ -2804,8 +2966,7 @@ function isSoleOwner(x: TicketReading): boolean {
   const { state } = x
   return state.confirmed ||
     state.forced ||
-    isMajority(x, without(state.acked, state.blanks)) ||
-    subset(sites(x), state.acked)
+    !lacksAnswers(x) && (isMajority(x, without(state.acked, state.blanks)) || subset(sites(x), state.acked))
 }
 
 /**
@@ -2856,6 +3017,14 @@ function mine(x: TicketReading): number {
       members(x),
     ),
   )
+}
+
+/**
+ * Whether this site has won an election, and waits for a site that may still own the ticket.
+ * (spec/ticket/election.mu)
+ */
+function isGrantPending({ state }: TicketReading): boolean {
+  return state.phase === 'Leader' && !state.granted && !state.revoking && !state.releasing && !state.leaving
 }
 
 const settings: Settings<TicketConfig> = {
@@ -2924,380 +3093,397 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sitesOfTicket: readonly Site[] = [
-  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 84, column: 10, text: 'armed(restartWait) and longest > promisedFor', reason: 'the wait covers every lease' },
-  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 86, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
-  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 90, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
-  /* 3 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 90, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
-  /* 4 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 91, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
-  /* 5 */ { kind: 'assign', file, line: 256, column: 5, text: 'leader := None', field: 'leader' },
-  /* 6 */ { kind: 'assign', file, line: 257, column: 5, text: 'term := 0', field: 'term' },
-  /* 7 */ { kind: 'assign', file, line: 258, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
-  /* 8 */ { kind: 'assign', file, line: 259, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 9 */ { kind: 'assign', file, line: 260, column: 5, text: 'granted := false', field: 'granted' },
-  /* 10 */ { kind: 'assign', file, line: 261, column: 5, text: 'active := false', field: 'active' },
-  /* 11 */ { kind: 'assign', file, line: 262, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 12 */ { kind: 'assign', file, line: 263, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 13 */ { kind: 'assign', file, line: 264, column: 5, text: 'complete := false', field: 'complete' },
-  /* 14 */ { kind: 'assign', file, line: 265, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
-  /* 15 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'become Init', field: 'phase' },
-  /* 16 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 38, column: 5, text: 'complete := false', field: 'complete' },
-  /* 17 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'not revoked' },
-  /* 18 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 39, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 19 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 41, column: 8, text: 'active' },
-  /* 20 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 49, column: 5, text: 'become Init', field: 'phase' },
-  /* 21 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 36, column: 10, text: 'config.assisted and peer in sites() and mayOwn(peer)', reason: 'bids are off, or the peer is not a site' },
-  /* 22 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 23 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 38, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 24 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 39, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
-  /* 25 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 13, column: 10, text: 'not releasing', reason: 'a release is in progress' },
-  /* 26 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 14, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 27 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 25, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
-  /* 28 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 27, column: 8, text: 'not leaving' },
-  /* 29 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 58, column: 5, text: 'committed := last', field: 'committed' },
-  /* 30 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 59, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 31 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 60, column: 5, text: 'become Init', field: 'phase' },
-  /* 32 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 62, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 33 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 84, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 34 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 85, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 35 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 102, column: 8, text: 'config.assisted' },
-  /* 36 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 135, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 37 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 136, column: 8, text: 'granted and config.reports' },
-  /* 38 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 138, column: 15, text: 'granted' },
-  /* 39 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 146, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 40 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 149, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 41 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 151, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 42 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 154, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 43 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 156, column: 10, text: 'not leaving' },
-  /* 44 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 158, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 45 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 161, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 46 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 166, column: 8, text: 'revoked and not revokesByMajority()' },
-  /* 47 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 171, column: 8, text: 'revoking' },
-  /* 48 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 172, column: 8, text: 'revoking and result == Success' },
-  /* 49 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 173, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 50 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 179, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 51 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 180, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 52 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 181, column: 5, text: 'retired := true', field: 'retired' },
-  /* 53 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 9, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 54 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 10, column: 5, text: 'granted := grant', field: 'granted' },
-  /* 55 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 13, column: 8, text: 'grant' },
-  /* 56 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 14, column: 7, text: 'active := true', field: 'active' },
-  /* 57 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 15, column: 7, text: 'unverified := false', field: 'unverified' },
-  /* 58 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 18, column: 15, text: 'not config.reports' },
-  /* 59 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 8, text: 'not waitsForStop()' },
-  /* 60 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 25, column: 29, text: 'active := false', field: 'active' },
-  /* 61 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 55, text: 'active and not armed(grace)' },
-  /* 62 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 62, column: 8, text: 'config.inquires and learnsMissedGrants() and isSite()' },
-  /* 63 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 74, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 64 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 75, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 65 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 76, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
-  /* 66 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 77, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 67 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 77, column: 34, text: 'asked := None', field: 'asked' },
-  /* 68 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 19, column: 5, text: 'become Follower', field: 'phase' },
-  /* 69 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 21, column: 8, text: 'guardsPromisedTerm()' },
-  /* 70 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 21, column: 31, text: 'promisedTerm := latest', field: 'pledged' },
-  /* 71 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 22, column: 8, text: 'source == owner' },
-  /* 72 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 23, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 73 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 24, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 74 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 25, column: 5, text: 'term := if keepsTermsInOrder() then lastOwned else theirs', field: 'term' },
-  /* 75 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 27, column: 8, text: 'granted' },
-  /* 76 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 28, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 77 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 53, column: 5, text: 'committed := term', field: 'committed' },
-  /* 78 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 54, column: 5, text: 'become Follower', field: 'phase' },
-  /* 79 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 56, column: 5, text: 'vacant := tracksVacancy()', field: 'vacant' },
-  /* 80 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 57, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 81 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 59, column: 5, text: 'reason := why', field: 'reason' },
-  /* 82 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 60, column: 8, text: 'electsEarly() and last != Some(self)' },
-  /* 83 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 60, column: 47, text: 'former := last', field: 'former' },
-  /* 84 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 62, column: 8, text: 'former is Some(_) and size(sites()) == 2' },
-  /* 85 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 66, column: 8, text: 'timesLeaseFromHeartbeat()' },
-  /* 86 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 67, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 87 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 68, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 88 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 133, column: 5, text: 'complete := discountsBlankMembers()', field: 'complete' },
-  /* 89 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 141, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 90 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 142, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
-  /* 91 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 144, column: 5, text: 'forced := false', field: 'forced' },
-  /* 92 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 150, column: 8, text: 'not willing' },
-  /* 93 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 150, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 94 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 151, column: 8, text: 'revoking or leaving or releasing' },
-  /* 95 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 153, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 96 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 162, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
-  /* 97 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 164, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
-  /* 98 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 165, column: 10, text: 'not timesLeaseFromHeartbeat() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 99 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 166, column: 8, text: 'not granted' },
-  /* 100 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 167, column: 5, text: 'unanswered := {}', field: 'unanswered' },
-  /* 101 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 199, column: 8, text: 'promiseCoversStop()' },
-  /* 102 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 202, column: 10, text: 'length > promisedFor or coversEarlier' },
-  /* 103 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 202, column: 50, text: 'promisedFor := length', field: 'promisedFor' },
-  /* 104 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 223, column: 10, text: 'promisee() is Some(owner) and isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
-  /* 105 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 223, column: 40, text: 'isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
-  /* 106 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 224, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
-  /* 107 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 224, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
-  /* 108 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 230, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 109 */ { kind: 'assign', file, line: 284, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 110 */ { kind: 'assign', file, line: 285, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 111 */ { kind: 'assign', file, line: 286, column: 5, text: 'asked := None', field: 'asked' },
-  /* 112 */ { kind: 'assign', file, line: 287, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 113 */ { kind: 'assign', file, line: 288, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 114 */ { kind: 'assign', file, line: 289, column: 5, text: 'forced := false', field: 'forced' },
-  /* 115 */ { kind: 'assign', file, line: 290, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 116 */ { kind: 'assign', file, line: 291, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 117 */ { kind: 'assign', file, line: 292, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 118 */ { kind: 'assign', file, line: 293, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 119 */ { kind: 'assign', file, line: 294, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 120 */ { kind: 'assign', file, line: 295, column: 5, text: 'former := None', field: 'former' },
-  /* 121 */ { kind: 'assign', file, line: 296, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 122 */ { kind: 'assign', file, line: 297, column: 5, text: 'released := None', field: 'released' },
-  /* 123 */ { kind: 'assign', file, line: 298, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
-  /* 124 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
-  /* 125 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 17, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 126 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 18, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and not mayStand(why)', field: 'grantWaits' },
-  /* 127 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 19, column: 8, text: 'not mayStand(why)' },
-  /* 128 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 20, column: 10, text: 'why == Admin' },
-  /* 129 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 22, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
-  /* 130 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 23, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 131 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 24, column: 7, text: 'reason := why', field: 'reason' },
-  /* 132 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 25, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 133 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 59, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 134 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 60, column: 8, text: 'committed >= term' },
-  /* 135 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 136 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
-  /* 137 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 62, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 138 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 5, text: 'leader := None', field: 'leader' },
-  /* 139 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 64, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 140 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 65, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 66, column: 5, text: 'reason := why', field: 'reason' },
-  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 75, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 143 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 76, column: 8, text: 'skipsContestedTerms()' },
-  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 76, column: 32, text: 'committed := term', field: 'committed' },
-  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 114, column: 5, text: 'votedTerm := term', field: 'spent' },
-  /* 146 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 115, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
-  /* 147 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 121, column: 8, text: 'newer' },
-  /* 148 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 122, column: 7, text: 'term := theirs', field: 'term' },
-  /* 149 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 150 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 125, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 151 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 126, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
-  /* 152 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'not armed(expires)' },
-  /* 153 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 128, column: 7, text: 'leader := None', field: 'leader' },
-  /* 154 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 141, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
-  /* 155 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
-  /* 156 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 143, column: 5, text: 'become Follower', field: 'phase' },
-  /* 157 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 145, column: 8, text: 'isSite()' },
-  /* 158 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 240, column: 8, text: 'votesOncePerTerm()' },
-  /* 159 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 241, column: 5, text: 'become Leader', field: 'phase' },
-  /* 160 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 243, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 161 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 244, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 162 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 245, column: 5, text: 'committed := term', field: 'committed' },
-  /* 163 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 246, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 164 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 247, column: 8, text: 'not safe' },
-  /* 165 */ { kind: 'assign', file, line: 329, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 166 */ { kind: 'assign', file, line: 330, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 167 */ { kind: 'assign', file, line: 331, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 168 */ { kind: 'assign', file, line: 332, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 169 */ { kind: 'when', file, line: 368, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
-  /* 170 */ { kind: 'if', file, line: 369, column: 8, text: 'retry < config.retries' },
-  /* 171 */ { kind: 'assign', file, line: 370, column: 7, text: 'retry := retry + 1', field: 'retry' },
-  /* 172 */ { kind: 'assign', file, line: 374, column: 7, text: 'asked := None', field: 'asked' },
-  /* 173 */ { kind: 'if', file, line: 376, column: 10, text: 'request == OfHeartbeat' },
-  /* 174 */ { kind: 'if', file, line: 378, column: 17, text: 'request == OfRevoke and revoking' },
-  /* 175 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 66, column: 8, text: 'electorate == None' },
-  /* 176 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 66, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
-  /* 177 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 67, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
-  /* 178 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 70, column: 8, text: 'not mayOwn(self)' },
-  /* 179 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 70, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 180 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 71, column: 8, text: 'grantWaits and mayStand(Admin)' },
-  /* 181 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 72, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
-  /* 182 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 73, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
-  /* 183 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 74, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
-  /* 184 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 76, column: 15, text: 'asked == Some(OfHeartbeat)' },
-  /* 185 */ { kind: 'if', file, line: 231, column: 8, text: 'config.volatile or config.floating' },
-  /* 186 */ { kind: 'when', file, line: 232, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
-  /* 187 */ { kind: 'if', file, line: 233, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 188 */ { kind: 'assign', file, line: 233, column: 66, text: 'committed := term', field: 'committed' },
-  /* 189 */ { kind: 'if', file, line: 234, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
-  /* 190 */ { kind: 'assign', file, line: 234, column: 51, text: 'vacant := true', field: 'vacant' },
-  /* 191 */ { kind: 'assign', file, line: 235, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
-  /* 192 */ { kind: 'if', file, line: 236, column: 8, text: 'isBlank()' },
-  /* 193 */ { kind: 'if', file, line: 237, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 194 */ { kind: 'assign', file, line: 237, column: 50, text: 'active := true', field: 'active' },
-  /* 195 */ { kind: 'assign', file, line: 238, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
-  /* 196 */ { kind: 'if', file, line: 239, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 197 */ { kind: 'if', file, line: 240, column: 8, text: 'granted and not revokesOldGrant()' },
-  /* 198 */ { kind: 'if', file, line: 240, column: 68, text: 'active' },
-  /* 199 */ { kind: 'if', file, line: 242, column: 8, text: 'waitsAfterRevoke() and revoked' },
-  /* 200 */ { kind: 'if', file, line: 243, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 201 */ { kind: 'assign', file, line: 245, column: 7, text: 'become Follower', field: 'phase' },
-  /* 202 */ { kind: 'if', file, line: 246, column: 10, text: 'guardsPromisedTerm()' },
-  /* 203 */ { kind: 'assign', file, line: 246, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
-  /* 204 */ { kind: 'assign', file, line: 268, column: 20, text: 'complete := true', field: 'complete' },
-  /* 205 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 9, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
-  /* 206 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 10, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 207 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 11, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 208 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 12, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 209 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 13, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 210 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 14, column: 8, text: 'inUse or revoked' },
-  /* 211 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 14, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 212 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 15, column: 8, text: 'revoked' },
-  /* 213 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 16, column: 7, text: 'term := last', field: 'term' },
-  /* 214 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 7, text: 'committed := last', field: 'committed' },
-  /* 215 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 20, column: 5, text: 'active := true', field: 'active' },
-  /* 216 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 21, column: 8, text: 'principal' },
-  /* 217 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 22, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 218 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 7, text: 'granted := true', field: 'granted' },
-  /* 219 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 220 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
-  /* 221 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
-  /* 222 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
-  /* 223 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
-  /* 224 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 225 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 226 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 227 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
-  /* 228 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
-  /* 229 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 230 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
-  /* 231 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
-  /* 232 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
-  /* 233 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
-  /* 234 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 235 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
-  /* 236 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 237 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 238 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
-  /* 239 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
-  /* 240 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
-  /* 241 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
-  /* 242 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
-  /* 243 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
-  /* 244 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 245 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 70, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 246 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 72, column: 15, text: 'isSilent()' },
-  /* 247 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 248 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not isSite()' },
-  /* 249 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 25, text: 'owner != self' },
-  /* 250 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 78, column: 12, text: 'revoking' },
-  /* 251 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 92, column: 25, text: 'owner != self' },
-  /* 252 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 93, column: 15, text: 'mayRelease()' },
-  /* 253 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 111, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
-  /* 254 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 8, text: 'ours and command == ToRevoke' },
-  /* 255 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 58, text: 'ours and mayRelease()' },
-  /* 256 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 125, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 257 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 126, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
-  /* 258 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 29, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 259 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 31, column: 21, text: 'active := false', field: 'active' },
-  /* 260 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 36, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 261 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 36, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 262 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 41, column: 5, text: 'active := false', field: 'active' },
-  /* 263 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 46, column: 8, text: 'phase != Leader' },
-  /* 264 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 51, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 265 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 266 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 267 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'committed := term', field: 'committed' },
-  /* 268 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 55, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 269 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 58, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
-  /* 270 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 5, text: 'active := true', field: 'active' },
-  /* 271 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 60, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 272 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 7, text: 'granted := true', field: 'granted' },
-  /* 273 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 274 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
-  /* 275 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 276 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 277 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 278 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 279 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
-  /* 280 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
-  /* 281 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
-  /* 282 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
-  /* 283 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
-  /* 284 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 34, column: 8, text: 'promiseCoversStop() or config.acquireAfter == 0s' },
-  /* 285 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 40, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 286 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 76, column: 8, text: 'config.assisted' },
-  /* 287 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 84, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 288 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 87, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
-  /* 289 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 90, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
-  /* 290 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 92, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
-  /* 291 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 93, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 292 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 95, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 293 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 96, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
-  /* 294 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 96, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 295 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 97, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 296 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 98, column: 8, text: 'sites() subset acked' },
-  /* 297 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 99, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 298 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 100, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
-  /* 299 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 101, column: 10, text: 'not isSoleOwner()' },
-  /* 300 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 102, column: 12, text: 'armed(commit)' },
-  /* 301 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 103, column: 17, text: 'wereBoundTogether()' },
-  /* 302 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 106, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
-  /* 303 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 109, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 304 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 111, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 305 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 114, column: 8, text: 'members() subset acked' },
-  /* 306 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 115, column: 7, text: 'asked := None', field: 'asked' },
-  /* 307 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 182, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 308 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 183, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
-  /* 309 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 185, column: 8, text: 'isOver(theirs)' },
-  /* 310 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 186, column: 10, text: 'catchesUpOnTerm()' },
-  /* 311 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 187, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
-  /* 312 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 189, column: 15, text: 'other and theirs < term' },
-  /* 313 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 208, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 314 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 209, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
-  /* 315 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 210, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 316 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 39, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 317 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 40, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 318 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 43, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 319 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 45, column: 12, text: 'reason == Admin' },
-  /* 320 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 47, column: 11, text: 'forced := false', field: 'forced' },
-  /* 321 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 49, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 322 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 51, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
-  /* 323 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 51, column: 81, text: 'leader := None', field: 'leader' },
-  /* 324 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 52, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 325 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 80, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 326 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 81, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
-  /* 327 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 85, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 328 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 90, column: 8, text: 'revoked and outdated' },
-  /* 329 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 97, column: 15, text: 'owned and not givenAway' },
-  /* 330 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 99, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
-  /* 331 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 101, column: 15, text: 'not armed(hold)' },
-  /* 332 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 149, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
-  /* 333 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
-  /* 334 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 151, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 335 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 154, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 336 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 155, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 337 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 156, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 338 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 157, column: 7, text: 'committed := term', field: 'committed' },
-  /* 339 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 158, column: 7, text: 'become Follower', field: 'phase' },
-  /* 340 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 160, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 341 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 171, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 342 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
-  /* 343 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 184, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
-  /* 344 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 187, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
-  /* 345 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 190, column: 23, text: 'one == self' },
-  /* 346 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 191, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
-  /* 347 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 196, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
-  /* 348 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 199, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 349 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 202, column: 18, text: 'result == YouOutdated' },
-  /* 350 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 203, column: 9, text: 'become Init', field: 'phase' },
-  /* 351 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 205, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 352 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 207, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 353 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 209, column: 12, text: 'granted' },
-  /* 354 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 213, column: 9, text: 'become Follower', field: 'phase' },
-  /* 355 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 214, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 356 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 224, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
-  /* 357 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 226, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 358 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 228, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 359 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 254, column: 8, text: 'not isSite()' },
-  /* 360 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 256, column: 15, text: 'isSilent()' },
-  /* 361 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 258, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 362 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 260, column: 15, text: 'not mayOwn(self)' },
-  /* 363 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 264, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
-  /* 364 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 265, column: 10, text: 'immediate' },
-  /* 365 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 271, column: 10, text: 'phase != Candidate' },
-  /* 366 */ { kind: 'if', file, line: 314, column: 8, text: '2 * mine() > size(members())' },
-  /* 367 */ { kind: 'if', file, line: 318, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
-  /* 368 */ { kind: 'assign', file, line: 319, column: 9, text: 'committed := term', field: 'committed' },
-  /* 369 */ { kind: 'assign', file, line: 321, column: 7, text: 'become Follower', field: 'phase' },
-  /* 370 */ { kind: 'assign', file, line: 322, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 371 */ { kind: 'if', file, line: 352, column: 8, text: 'leader == Some(self)' },
-  /* 372 */ { kind: 'if', file, line: 354, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 373 */ { kind: 'if', file, line: 357, column: 15, text: 'config.floating and committed < 0' },
+  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 89, column: 10, text: 'isBlank() and not armed(restartWait) and not lacksAnswers() and not isSilent()', reason: 'the member still waits, or need not' },
+  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 91, column: 5, text: 'complete := true', field: 'complete' },
+  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 96, column: 10, text: 'armed(restartWait) and longest > promisedFor', reason: 'the wait covers every lease' },
+  /* 3 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 98, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
+  /* 4 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 102, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 5 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 102, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 6 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 103, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
+  /* 7 */ { kind: 'assign', file, line: 260, column: 5, text: 'leader := None', field: 'leader' },
+  /* 8 */ { kind: 'assign', file, line: 261, column: 5, text: 'term := 0', field: 'term' },
+  /* 9 */ { kind: 'assign', file, line: 262, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
+  /* 10 */ { kind: 'assign', file, line: 263, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 11 */ { kind: 'assign', file, line: 264, column: 5, text: 'granted := false', field: 'granted' },
+  /* 12 */ { kind: 'assign', file, line: 265, column: 5, text: 'active := false', field: 'active' },
+  /* 13 */ { kind: 'assign', file, line: 266, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 14 */ { kind: 'assign', file, line: 267, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 15 */ { kind: 'assign', file, line: 268, column: 5, text: 'complete := false', field: 'complete' },
+  /* 16 */ { kind: 'assign', file, line: 269, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
+  /* 17 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'become Init', field: 'phase' },
+  /* 18 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 38, column: 5, text: 'complete := false', field: 'complete' },
+  /* 19 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'not revoked' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 39, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 21 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 41, column: 8, text: 'active' },
+  /* 22 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 49, column: 5, text: 'become Init', field: 'phase' },
+  /* 23 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 36, column: 10, text: 'config.assisted and peer in sites() and mayOwn(peer)', reason: 'bids are off, or the peer is not a site' },
+  /* 24 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 25 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 38, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 26 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 39, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
+  /* 27 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 13, column: 10, text: 'not releasing', reason: 'a release is in progress' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 14, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 29 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 25, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
+  /* 30 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 27, column: 8, text: 'not leaving' },
+  /* 31 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 58, column: 5, text: 'committed := last', field: 'committed' },
+  /* 32 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 59, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 33 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 60, column: 5, text: 'become Init', field: 'phase' },
+  /* 34 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 62, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 35 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 84, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 36 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 85, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 37 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 102, column: 8, text: 'config.assisted' },
+  /* 38 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 135, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 39 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 136, column: 8, text: 'granted and config.reports' },
+  /* 40 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 138, column: 15, text: 'granted' },
+  /* 41 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 146, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 42 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 149, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 43 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 151, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 44 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 154, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 45 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 156, column: 10, text: 'not leaving' },
+  /* 46 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 158, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 47 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 161, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 48 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 166, column: 8, text: 'revoked and not revokesByMajority()' },
+  /* 49 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 171, column: 8, text: 'revoking' },
+  /* 50 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 172, column: 8, text: 'revoking and result == Success' },
+  /* 51 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 173, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 52 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 179, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 53 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 180, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 54 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 181, column: 5, text: 'retired := true', field: 'retired' },
+  /* 55 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 9, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 56 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 10, column: 5, text: 'granted := grant', field: 'granted' },
+  /* 57 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 13, column: 8, text: 'grant' },
+  /* 58 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 14, column: 7, text: 'active := true', field: 'active' },
+  /* 59 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 15, column: 7, text: 'unverified := false', field: 'unverified' },
+  /* 60 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 18, column: 15, text: 'not config.reports' },
+  /* 61 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 8, text: 'not waitsForStop()' },
+  /* 62 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 25, column: 29, text: 'active := false', field: 'active' },
+  /* 63 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 55, text: 'active and not armed(grace)' },
+  /* 64 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 62, column: 8, text: 'config.inquires and learnsMissedGrants() and isSite()' },
+  /* 65 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 74, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 66 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 75, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 67 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 76, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
+  /* 68 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 77, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 69 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 77, column: 34, text: 'asked := None', field: 'asked' },
+  /* 70 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 20, column: 5, text: 'become Follower', field: 'phase' },
+  /* 71 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 22, column: 8, text: 'guardsPromisedTerm()' },
+  /* 72 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 22, column: 31, text: 'promisedTerm := latest', field: 'pledged' },
+  /* 73 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 23, column: 8, text: 'source == owner' },
+  /* 74 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 24, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 75 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 25, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 76 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 26, column: 5, text: 'term := if keepsTermsInOrder() then lastOwned else theirs', field: 'term' },
+  /* 77 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 28, column: 8, text: 'granted' },
+  /* 78 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 29, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 79 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 43, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 80 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 56, column: 5, text: 'committed := term', field: 'committed' },
+  /* 81 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 57, column: 5, text: 'become Follower', field: 'phase' },
+  /* 82 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 59, column: 5, text: 'vacant := tracksVacancy()', field: 'vacant' },
+  /* 83 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 60, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 84 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 62, column: 5, text: 'reason := why', field: 'reason' },
+  /* 85 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 63, column: 8, text: 'electsEarly() and last != Some(self)' },
+  /* 86 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 63, column: 47, text: 'former := last', field: 'former' },
+  /* 87 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 65, column: 8, text: 'former is Some(_) and size(sites()) == 2' },
+  /* 88 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 69, column: 8, text: 'timesLeaseFromHeartbeat()' },
+  /* 89 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 70, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 90 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 71, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 91 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 94, column: 5, text: 'deserters := deserters + { peer }', field: 'deserters' },
+  /* 92 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 95, column: 8, text: 'isMajority(deserters)' },
+  /* 93 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 150, column: 5, text: 'complete := discountsBlankMembers()', field: 'complete' },
+  /* 94 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 158, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 95 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 159, column: 5, text: 'deserters := {}', field: 'deserters' },
+  /* 96 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 160, column: 5, text: 'stepped := false', field: 'stepped' },
+  /* 97 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 161, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
+  /* 98 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 163, column: 5, text: 'forced := false', field: 'forced' },
+  /* 99 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 169, column: 8, text: 'not willing' },
+  /* 100 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 169, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 101 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 170, column: 8, text: 'revoking or leaving or releasing' },
+  /* 102 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 172, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 103 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 181, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
+  /* 104 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 183, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
+  /* 105 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 184, column: 10, text: 'not stepped and (not timesLeaseFromHeartbeat() or left(expires) > 0s)', reason: 'the lease may be over' },
+  /* 106 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 185, column: 8, text: 'not granted' },
+  /* 107 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 186, column: 5, text: 'unanswered := {}', field: 'unanswered' },
+  /* 108 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 222, column: 8, text: 'promiseCoversStop()' },
+  /* 109 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 225, column: 10, text: 'length > promisedFor or coversEarlier' },
+  /* 110 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 225, column: 50, text: 'promisedFor := length', field: 'promisedFor' },
+  /* 111 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 246, column: 10, text: 'promisee() is Some(owner) and isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
+  /* 112 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 246, column: 40, text: 'isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
+  /* 113 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 247, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
+  /* 114 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 247, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
+  /* 115 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 253, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 116 */ { kind: 'assign', file, line: 288, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 117 */ { kind: 'assign', file, line: 289, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 118 */ { kind: 'assign', file, line: 290, column: 5, text: 'asked := None', field: 'asked' },
+  /* 119 */ { kind: 'assign', file, line: 291, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 120 */ { kind: 'assign', file, line: 292, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 121 */ { kind: 'assign', file, line: 293, column: 5, text: 'forced := false', field: 'forced' },
+  /* 122 */ { kind: 'assign', file, line: 294, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 123 */ { kind: 'assign', file, line: 295, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 124 */ { kind: 'assign', file, line: 296, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 125 */ { kind: 'assign', file, line: 297, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 126 */ { kind: 'assign', file, line: 298, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 127 */ { kind: 'assign', file, line: 299, column: 5, text: 'former := None', field: 'former' },
+  /* 128 */ { kind: 'assign', file, line: 300, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 129 */ { kind: 'assign', file, line: 301, column: 5, text: 'released := None', field: 'released' },
+  /* 130 */ { kind: 'assign', file, line: 302, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
+  /* 131 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
+  /* 132 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 17, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 133 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 18, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and not mayStand(why)', field: 'grantWaits' },
+  /* 134 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 19, column: 8, text: 'not mayStand(why)' },
+  /* 135 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 20, column: 10, text: 'why == Admin' },
+  /* 136 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 22, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
+  /* 137 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 23, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 138 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 24, column: 7, text: 'reason := why', field: 'reason' },
+  /* 139 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 25, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 140 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 59, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 141 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 60, column: 8, text: 'committed >= term' },
+  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
+  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 62, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 5, text: 'leader := None', field: 'leader' },
+  /* 146 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 64, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 147 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 65, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 148 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 66, column: 5, text: 'reason := why', field: 'reason' },
+  /* 149 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 75, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 150 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 76, column: 8, text: 'skipsContestedTerms()' },
+  /* 151 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 76, column: 32, text: 'committed := term', field: 'committed' },
+  /* 152 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 114, column: 5, text: 'votedTerm := term', field: 'spent' },
+  /* 153 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 115, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
+  /* 154 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 121, column: 8, text: 'newer' },
+  /* 155 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 122, column: 7, text: 'term := theirs', field: 'term' },
+  /* 156 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 157 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 125, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 158 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 126, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
+  /* 159 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'not armed(expires)' },
+  /* 160 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 128, column: 7, text: 'leader := None', field: 'leader' },
+  /* 161 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 141, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
+  /* 162 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
+  /* 163 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 143, column: 5, text: 'become Follower', field: 'phase' },
+  /* 164 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 145, column: 8, text: 'isSite()' },
+  /* 165 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 244, column: 8, text: 'votesOncePerTerm()' },
+  /* 166 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 245, column: 5, text: 'become Leader', field: 'phase' },
+  /* 167 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 247, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 168 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 248, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 169 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 249, column: 5, text: 'committed := term', field: 'committed' },
+  /* 170 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 250, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 171 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 251, column: 8, text: 'not safe' },
+  /* 172 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 287, column: 5, text: 'forced := discountsBlankMembers() and not (phase == Leader and confirmed)', field: 'forced' },
+  /* 173 */ { kind: 'assign', file, line: 333, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 174 */ { kind: 'assign', file, line: 334, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 175 */ { kind: 'assign', file, line: 335, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 176 */ { kind: 'assign', file, line: 336, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 177 */ { kind: 'when', file, line: 372, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
+  /* 178 */ { kind: 'if', file, line: 373, column: 8, text: 'retry < config.retries' },
+  /* 179 */ { kind: 'assign', file, line: 374, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 180 */ { kind: 'assign', file, line: 378, column: 7, text: 'asked := None', field: 'asked' },
+  /* 181 */ { kind: 'if', file, line: 380, column: 10, text: 'request == OfHeartbeat' },
+  /* 182 */ { kind: 'if', file, line: 382, column: 17, text: 'request == OfRevoke and revoking' },
+  /* 183 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 70, column: 8, text: 'electorate == None' },
+  /* 184 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 70, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
+  /* 185 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 71, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
+  /* 186 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 75, column: 8, text: 'not mayOwn(self)' },
+  /* 187 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 75, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 188 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 76, column: 8, text: 'grantWaits and mayStand(Admin)' },
+  /* 189 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 77, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
+  /* 190 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 78, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
+  /* 191 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 79, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
+  /* 192 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 81, column: 15, text: 'asked == Some(OfHeartbeat)' },
+  /* 193 */ { kind: 'if', file, line: 235, column: 8, text: 'config.volatile or config.floating' },
+  /* 194 */ { kind: 'when', file, line: 236, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
+  /* 195 */ { kind: 'if', file, line: 237, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 196 */ { kind: 'assign', file, line: 237, column: 66, text: 'committed := term', field: 'committed' },
+  /* 197 */ { kind: 'if', file, line: 238, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
+  /* 198 */ { kind: 'assign', file, line: 238, column: 51, text: 'vacant := true', field: 'vacant' },
+  /* 199 */ { kind: 'assign', file, line: 239, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
+  /* 200 */ { kind: 'if', file, line: 240, column: 8, text: 'isBlank()' },
+  /* 201 */ { kind: 'if', file, line: 241, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 202 */ { kind: 'assign', file, line: 241, column: 50, text: 'active := true', field: 'active' },
+  /* 203 */ { kind: 'assign', file, line: 242, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
+  /* 204 */ { kind: 'if', file, line: 243, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 205 */ { kind: 'if', file, line: 244, column: 8, text: 'granted and not revokesOldGrant()' },
+  /* 206 */ { kind: 'if', file, line: 244, column: 68, text: 'active' },
+  /* 207 */ { kind: 'if', file, line: 246, column: 8, text: 'waitsAfterRevoke() and revoked' },
+  /* 208 */ { kind: 'if', file, line: 247, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 209 */ { kind: 'assign', file, line: 249, column: 7, text: 'become Follower', field: 'phase' },
+  /* 210 */ { kind: 'if', file, line: 250, column: 10, text: 'guardsPromisedTerm()' },
+  /* 211 */ { kind: 'assign', file, line: 250, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
+  /* 212 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 9, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
+  /* 213 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 10, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 214 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 11, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 215 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 12, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 216 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 13, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 217 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 14, column: 8, text: 'inUse or revoked' },
+  /* 218 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 14, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 219 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 15, column: 8, text: 'revoked' },
+  /* 220 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 16, column: 7, text: 'term := last', field: 'term' },
+  /* 221 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 7, text: 'committed := last', field: 'committed' },
+  /* 222 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 20, column: 5, text: 'active := true', field: 'active' },
+  /* 223 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 21, column: 8, text: 'principal' },
+  /* 224 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 22, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 225 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 7, text: 'granted := true', field: 'granted' },
+  /* 226 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 227 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
+  /* 228 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
+  /* 229 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
+  /* 230 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
+  /* 231 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 232 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 233 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 234 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
+  /* 235 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
+  /* 236 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 237 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
+  /* 238 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
+  /* 239 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
+  /* 240 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
+  /* 241 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 242 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
+  /* 243 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 244 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 245 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
+  /* 246 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
+  /* 247 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
+  /* 248 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
+  /* 249 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
+  /* 250 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
+  /* 251 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 252 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 70, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 253 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 72, column: 15, text: 'isSilent()' },
+  /* 254 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 255 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not isSite()' },
+  /* 256 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 25, text: 'owner != self' },
+  /* 257 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 78, column: 12, text: 'revoking' },
+  /* 258 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 92, column: 25, text: 'owner != self' },
+  /* 259 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 93, column: 15, text: 'mayRelease()' },
+  /* 260 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 111, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
+  /* 261 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 8, text: 'ours and command == ToRevoke' },
+  /* 262 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 58, text: 'ours and mayRelease()' },
+  /* 263 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 125, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 264 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 126, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
+  /* 265 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 29, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 266 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 31, column: 21, text: 'active := false', field: 'active' },
+  /* 267 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 36, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 268 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 36, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 269 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 41, column: 5, text: 'active := false', field: 'active' },
+  /* 270 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 46, column: 8, text: 'phase != Leader' },
+  /* 271 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 51, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 272 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 273 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 274 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'committed := term', field: 'committed' },
+  /* 275 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 55, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 276 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 58, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
+  /* 277 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 5, text: 'active := true', field: 'active' },
+  /* 278 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 60, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 279 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 7, text: 'granted := true', field: 'granted' },
+  /* 280 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 70, column: 5, text: 'active := true', field: 'active' },
+  /* 281 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 71, column: 8, text: 'keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent())' },
+  /* 282 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 72, column: 7, text: 'granted := true', field: 'granted' },
+  /* 283 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 73, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 284 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 76, column: 10, text: 'phase == Init or phase == Follower' },
+  /* 285 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 286 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
+  /* 287 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 288 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 289 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 290 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 291 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
+  /* 292 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
+  /* 293 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
+  /* 294 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
+  /* 295 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
+  /* 296 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 35, column: 8, text: 'promiseCoversStop() or config.acquireAfter == 0s' },
+  /* 297 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 79, column: 8, text: 'config.assisted' },
+  /* 298 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 86, column: 5, text: 'stepped := true', field: 'stepped' },
+  /* 299 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 100, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 300 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 103, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
+  /* 301 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 106, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
+  /* 302 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 108, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
+  /* 303 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 109, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 304 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 111, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 305 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 112, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
+  /* 306 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 112, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 307 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 113, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 308 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 114, column: 8, text: 'sites() subset acked' },
+  /* 309 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 115, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 310 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 116, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
+  /* 311 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 117, column: 10, text: 'not isSoleOwner()' },
+  /* 312 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 118, column: 12, text: 'armed(commit)' },
+  /* 313 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 119, column: 17, text: 'wereBoundTogether()' },
+  /* 314 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 122, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
+  /* 315 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 125, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 316 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 127, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 317 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 130, column: 8, text: 'members() subset acked' },
+  /* 318 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 131, column: 7, text: 'asked := None', field: 'asked' },
+  /* 319 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 201, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 320 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 202, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
+  /* 321 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 204, column: 8, text: 'isOver(theirs)' },
+  /* 322 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 205, column: 10, text: 'catchesUpOnTerm()' },
+  /* 323 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 206, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
+  /* 324 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 209, column: 10, text: 'phase == Leader and yieldsToMajority() and theirs > term and asked != Some(OfHeartbeat)' },
+  /* 325 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 212, column: 15, text: 'other and theirs < term' },
+  /* 326 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 231, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 327 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 232, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
+  /* 328 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 233, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 329 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 39, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 330 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 40, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 331 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 43, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 332 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 45, column: 12, text: 'reason == Admin' },
+  /* 333 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 47, column: 11, text: 'forced := false', field: 'forced' },
+  /* 334 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 49, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 335 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 51, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
+  /* 336 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 51, column: 81, text: 'leader := None', field: 'leader' },
+  /* 337 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 52, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 338 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 80, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 339 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 81, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
+  /* 340 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 85, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 341 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 90, column: 8, text: 'revoked and outdated' },
+  /* 342 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 97, column: 15, text: 'owned and not givenAway' },
+  /* 343 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 99, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
+  /* 344 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 101, column: 15, text: 'not armed(hold)' },
+  /* 345 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 149, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
+  /* 346 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
+  /* 347 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 151, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 348 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 154, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 349 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 155, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 350 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 156, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 351 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 157, column: 7, text: 'committed := term', field: 'committed' },
+  /* 352 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 158, column: 7, text: 'become Follower', field: 'phase' },
+  /* 353 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 160, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 354 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 171, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 355 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
+  /* 356 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 184, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
+  /* 357 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 187, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 358 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 190, column: 23, text: 'one == self' },
+  /* 359 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 191, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 360 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 196, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 361 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 199, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 362 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 202, column: 18, text: 'result == YouOutdated' },
+  /* 363 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 203, column: 9, text: 'become Init', field: 'phase' },
+  /* 364 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 205, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 365 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 207, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 366 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 209, column: 12, text: 'granted' },
+  /* 367 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 213, column: 9, text: 'become Follower', field: 'phase' },
+  /* 368 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 214, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 369 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 224, column: 8, text: 'yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s' },
+  /* 370 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 225, column: 10, text: 'theirs > term' },
+  /* 371 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 228, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 372 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 230, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 373 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 232, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 374 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 258, column: 8, text: 'not isSite()' },
+  /* 375 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 260, column: 15, text: 'isSilent()' },
+  /* 376 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 262, column: 15, text: 'immediate and isGrantPending()' },
+  /* 377 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 265, column: 10, text: 'confirmed' },
+  /* 378 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 266, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 379 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 268, column: 15, text: 'not mayOwn(self)' },
+  /* 380 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 272, column: 10, text: 'immediate' },
+  /* 381 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 275, column: 9, text: 'forced := false', field: 'forced' },
+  /* 382 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 278, column: 10, text: 'phase != Candidate' },
+  /* 383 */ { kind: 'if', file, line: 318, column: 8, text: '2 * mine() > size(members())' },
+  /* 384 */ { kind: 'if', file, line: 322, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
+  /* 385 */ { kind: 'assign', file, line: 323, column: 9, text: 'committed := term', field: 'committed' },
+  /* 386 */ { kind: 'assign', file, line: 325, column: 7, text: 'become Follower', field: 'phase' },
+  /* 387 */ { kind: 'assign', file, line: 326, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 388 */ { kind: 'if', file, line: 356, column: 8, text: 'leader == Some(self)' },
+  /* 389 */ { kind: 'if', file, line: 358, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 390 */ { kind: 'if', file, line: 361, column: 15, text: 'config.floating and committed < 0' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -3358,6 +3544,8 @@ const rules: Rules<TicketConfig, TicketState> = {
       phases: ['Leader'],
     },
     { name: 'unanswered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Leader'] },
+    { name: 'deserters', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Leader'] },
+    { name: 'stepped', shape: { kind: 'bool' }, durable: false, phases: ['Leader'] },
     { name: 'electorate', shape: { kind: 'option', of: ElectorateShape }, durable: false },
     { name: 'grantWaits', shape: { kind: 'bool' }, durable: false },
     { name: 'leaseVersion', shape: { kind: 'int' }, durable: false, phases: ['Leader'] },
@@ -3378,6 +3566,8 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     | ShutDown
     | SiteReported
     | GrantFound
+    | HandGrantFound
+    | ClockStepped
     | EligibilityChecked
     | GrantTicket,
   emits: LeaseChecked
@@ -3453,6 +3643,8 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     ShutDownShape,
     SiteReportedShape,
     GrantFoundShape,
+    HandGrantFoundShape,
+    ClockSteppedShape,
     EligibilityCheckedShape,
     GrantTicketShape,
   ],

@@ -1,6 +1,6 @@
 /// Reads the entries of one operation history. `cluster/outcomes` describes and writes them.
 
-use policy/ocf: effectiveExitCode, exitNotInstalled, exitNotRunning, exitOk, exitPromoted, showsHealthy,
+use policy/ocf: taskPromote, effectiveExitCode, exitNotInstalled, exitNotRunning, exitOk, exitPromoted, showsHealthy,
   statusCancelled, statusDone, statusNotInstalled, statusPending, statusUnknown, taskAsyncmon, taskCompare, taskDemote,
   taskExpect, taskMonitor, taskNotify, taskReloadAgent, taskStart, taskStop
 use policy/cib: OpHistoryEntry
@@ -30,6 +30,12 @@ fn lastAction(entries: list<OpHistoryEntry>): OpHistoryEntry? =
 /// Whether a recurring monitor has found the resource running, as after a start by hand.
 fn isSeenRunning(entries: list<OpHistoryEntry>): bool =
   exists o in entries: isMonitorEntry(o) and o.status == statusDone and showsHealthy(o.code)
+
+/// Whether the last action has promoted the resource, or has found it promoted.
+fn isSeenPromoted(entries: list<OpHistoryEntry>): bool = match lastAction(entries) {
+  Some(o) => o.task == taskPromote or o.code == exitPromoted
+  None => false
+}
 
 /// Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
 fn runs(entries: list<OpHistoryEntry>): bool =

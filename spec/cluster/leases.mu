@@ -7,13 +7,18 @@
 /// `Expired`, which revokes that grant on all members. The node that received the request times the lease from then. The others time it
 /// from its arrival, which is on the same ring, and so at most one token timeout later.
 ///
+/// After a step of its clock, a node cannot tell how much of a lease is left. It multicasts `LeasesDoubted`, and the site starts and
+/// promotes nothing that depends on those tickets until their member has given the lease again.
+///
 /// cluster/models/leases checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
 /// restore a grant (`notRestored`, in `GrantAfterReboot`).
 
+use totem/clock: ClockStepped
 use totem/delivery-queue: LookAhead, TakeDeliveries
 use totem/types: Ring, Regular
 use cluster/messages: Grant, SequenceNumber, Announce, Announced, MessageQueued, SubmitRequest, ApplyRequest,
   Synchronized, StateSetAside, TicketsChanged, precedes
+use cluster/versions: doubtedLeasesProtocol
 
 /// To the runtime: a lease has expired on this node.
 signal LeaseExpired(ticket: text)
@@ -37,6 +42,9 @@ machine Leases {
     position: SequenceNumber = SequenceNumber(ring: Ring(rep: self, seq: 0), index: 0)
     /// How long the messages that are being delivered have waited in this node's queue.
     lag: duration = 0s
+    /// The leases that this node has held since before a step of its clock, and those that any member of the ring has reported so.
+    unrenewed: set<text> = {}
+    doubtedLeases: set<text> = {}
   }
   timer expires(ticket: text) = 600s
 
@@ -72,16 +80,32 @@ machine Leases {
   on Synchronized {
     grants := {}
     revocations := {}
+    doubtedLeases := {}
     publish()
     if held != {} or revoked != {} {
       emit Announce(msg: TicketReport(ring: position.ring, grants: held, revoked: revoked))
     }
+    reportDoubts()
+  }
+
+  on ClockStepped {
+    unrenewed := { t for t, g in held where g.leased }
+    reportDoubts()
+  }
+  routine reportDoubts() {
+    when unrenewed != {} and leasesProtocol >= doubtedLeasesProtocol
+      else "there is no doubt, or a node would not understand it"
+    emit Announce(msg: LeasesDoubted(ring: position.ring, tickets: unrenewed))
   }
 
   on Announced(msg, from) {
     match msg {
       TicketReport(ring, theirs, theirRevocations) where ring == position.ring => merge(theirs, theirRevocations)
       Expired(ring, ticket, place) where ring == position.ring => merge({}, { ticket: place })
+      LeasesDoubted(ring, tickets) where ring == position.ring => {
+        doubtedLeases := doubtedLeases + tickets
+        merge({}, {})
+      }
       _ => receiveOfMembers(msg, from)
     }
   }
@@ -97,13 +121,19 @@ machine Leases {
     // A node that missed a renewal does not know when the lease ends, so it stops reporting the grant.
     held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })
     held := valid({ t: g for t, g in grants where not g.leased } + held)
+    unrenewed := unrenewed & keys(held)
+    doubtedLeases := doubtedLeases & keys(grants)
     publish()
   }
   /// The grants that are later than their ticket's last revocation.
   fn valid(some: map<text, Grant>): map<text, Grant> =
     { t: g for t, g in some where t not in keys(revocations) or precedes(revocations[t], g.place) }
   routine publish() {
-    emit TicketsChanged(tickets: { t: g.standby for t, g in grants }, timed: keys(grants) subset keys(held))
+    emit TicketsChanged(
+      tickets: { t: g.standby for t, g in grants },
+      timed: keys(grants) subset keys(held),
+      doubted: doubtedLeases
+    )
   }
 
   on SubmitRequest(order) {
@@ -134,6 +164,8 @@ machine Leases {
   routine grant(ticket: text, standby: bool, leased: bool) {
     position.index := position.index + 1
     held[ticket] := Grant(place: position, standby: standby, leased: leased)
+    unrenewed := unrenewed - { ticket }
+    doubtedLeases := doubtedLeases - { ticket }
     merge(held & { ticket }, {})
   }
 

@@ -308,6 +308,8 @@ type ControllerMessage as "CibWord" =
   | UncommittedInUse(ring: Ring)
   // The sender's status, on a new ring (`cluster/controller/status-exchange`).
   | StatusReport(ring: Ring, report: MemberStatus, knowledge: Knowledge)
+  // The sender's clock has stepped since these leases were last renewed (`cluster/leases`).
+  | LeasesDoubted(ring: Ring, tickets: set<text>)
 
 /// A member's report in any protocol.
 type RingReport = { ring: Ring, report: MemberStatus }
@@ -384,7 +386,8 @@ signal Reconfigured(cluster: Cluster, changed: set<text>)
 /// From replication: apply a request that does not change the configuration.
 signal ApplyRequest as "Obey"(order: ClusterRequest, from: Node)
 /// From the leases: the granted tickets. The value is true for a ticket on standby. `timed`: this node knows when each grant ends.
-signal TicketsChanged as "TicketsAre"(tickets: map<text, bool>, timed: bool = true)
+/// The leases of the `doubted` tickets may have ended.
+signal TicketsChanged as "TicketsAre"(tickets: map<text, bool>, timed: bool = true, doubted: set<text> = {})
 /// From the attributes: the transient attributes that the scheduler sees, by node and name.
 signal AttributesChanged as "AttributesAre"(written: map<Node, map<text, AttributeValue>>)
 /// To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.

@@ -4,6 +4,7 @@
 
 use policy/ocf: exitOk, statusDone, statusPending, taskDemote, taskMigrateTo, taskMonitor, taskNotify, taskPromote,
   taskStart, taskStop
+use cluster/history-entries: isSeenPromoted
 use cluster/outcomes: isAction, lastAction, mayRun, mayStillBePromoted, nodeHistoryOf
 use cluster/peers: isClean, isOnline, withNodeHistory
 use cluster/recovery: lineage
@@ -42,6 +43,26 @@ fn withoutTicket(cib: Cib): set<text> =
 /// The resources that have lost a ticket with `loss-policy=fence`. The fencing of their nodes cannot wait for a probe.
 fn underDeadman(cib: Cib): set<text> =
   dependentsOfAll(cib, [t for t in dependencies(cib) where t.loss == "fence" and t.ticket not in keys(cib.tickets)])
+
+/// The names of the members that the revocation of a ticket would fence, because they run its resources with `loss-policy=fence`.
+fn fencedAtLoss(cib: Cib, ticket: text): set<text> {
+  let options = optionsOf(cib)
+  var names: set<text> = {}
+  if ticket not in cib.tickets or not options.fencing or options.maintenance { return names }
+  for t in [it for it in dependencies(cib) where it.ticket == ticket and it.loss == "fence"] {
+    let held = dependents(cib, t)
+    names :=
+      names
+        + {
+          node.name
+          for node in cib.nodes
+          where isOnline(node)
+            and exists h in nodeHistoryOf(node).histories:
+              h.name in held and if t.role == promoted then isSeenPromoted(h.entries) else mayRun(h.entries)
+        }
+  }
+  return names
+}
 
 /// Whether a resource may be active although its ticket is not granted.
 fn mayRunWithoutTicket(cib: Cib): bool {

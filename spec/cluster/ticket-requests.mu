@@ -20,8 +20,10 @@ fn entryAfter(order: ClusterRequest): bool? = match order {
 /// The facts on which an answer depends. `until` identifies the lease, `ring` is a sequence number, and `entry` is in `Cib.tickets`.
 type TicketSituation = { wanted: bool?, until: int?, ring: int, acting: bool, quorate: bool, entry: bool? }
 
-/// A member repeats its request every second. The ring need not order it again while nothing has changed since it took effect.
-fn isInEffect(now: TicketSituation, done: TicketSituation?): bool = done == Some(now) and now.entry == now.wanted
+/// A member repeats its request every second. The ring need not order it again while nothing has changed since it took effect, unless
+/// the lease is `doubted`.
+fn isInEffect(now: TicketSituation, done: TicketSituation?, doubted: bool = false): bool =
+  done == Some(now) and now.entry == now.wanted and not doubted
 
 /// Whether the answer reports that the resources have stopped. `vacant` is the controller's entry for the ticket.
 fn answersStopped(order: ClusterRequest, vacant: bool?): bool? =

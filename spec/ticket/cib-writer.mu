@@ -8,7 +8,8 @@
 /// `CibWritten`, and `SiteReported` follows once the resources have stopped. The models derived from `SitesKill` and `OutageRules`
 /// check that the service never runs at two sites (`once`).
 
-use ticket/messages: WriteTicket, DrainTicket, SiteReported, SiteStatus, SiteUnavailable
+use totem/clock: ClockStepped
+use ticket/messages: WriteTicket, DrainTicket, SiteReported, SiteStatus, SiteUnavailable, HandGrantFound, MayExit
 
 type TicketEntry = Granted | Standby | Revoked
 
@@ -26,6 +27,8 @@ type WriteOutcome =
   | PacemakerWrote(dcState: text?, stopped: bool)
   // Any other command has written the ticket. It does not report on resources.
   | CommandWrote
+  // The ticket has a grant without a lease, which the call has spared.
+  | GrantedByHand
 
 /// Why the node beside this member has no socket.
 type NodeAbsence =
@@ -44,8 +47,19 @@ type NodeAbsence =
 signal ReadCib
 signal CibRead
 /// To the host. `repeated`: the lease is that of the previous call. `observe`: find out whether the resources have stopped.
-signal WriteCib(entry: TicketEntry, owner: Node?, term: int, validFor: duration, repeated: bool, observe: bool)
+/// `sparesHandGrant`: change nothing if the ticket was granted by hand, because its revocation could fence healthy nodes.
+signal WriteCib(
+  entry: TicketEntry,
+  owner: Node?,
+  term: int,
+  validFor: duration,
+  repeated: bool,
+  observe: bool,
+  sparesHandGrant: bool = false
+)
 signal CibWritten(outcome: WriteOutcome)
+/// To the host, after `MayExit`: the last request has been passed on, so the member may exit once that call has ended.
+signal WritesDone
 
 /// A grant is written only when the member has saved its state, so that its successor knows of it. The write fails after `saveTimeout`,
 /// because a revocation may be next, and that never waits for a disk.
@@ -83,7 +97,8 @@ machine TicketWriter {
     /// How often a grant is repeated to a Muster node, and to Pacemaker.
     nodeRefresh: duration = 1s
     pacemakerRefresh: duration = 5s
-    /// How long an owner waits for a site that is shut down, before `SiteUnavailable` asks it to release the ticket.
+    /// How long an owner waits for a site that is shut down, before `SiteUnavailable` asks it to release the ticket. It is also the time
+    /// for the resources of a grant by hand to stop.
     patience: duration = 600s
   }
   state {
@@ -100,6 +115,14 @@ machine TicketWriter {
     /// Whether the cluster has answered since this member started.
     reached: bool = false
     absence: NodeAbsence? = None
+    /// `HandGrantFound` has been emitted.
+    foundHandGrant: bool = false
+    /// The latest request is the standby that ends such a grant.
+    endsHandGrant: bool = false
+    /// The clock has stepped since the latest request. Its grant is not repeated, because the cluster would take that for a renewal.
+    outdated: bool = false
+    /// `MayExit` has come, and `WritesDone` is due.
+    exiting: bool = false
   }
   timer lease = 1s
   timer repeat = config.retry
@@ -124,8 +147,12 @@ machine TicketWriter {
 
   routine request(entry: TicketEntry, owner: Node?, term: int, validFor: duration, awaited: bool) {
     when config.enabled else "there is no CIB"
+    when not (endsHandGrant and entry == Revoked and armed(lease))
+      else "the revocation follows when the resources have stopped"
+    endsHandGrant := false
     wanted := Some(WriteRequest(entry, owner, term, if entry == Revoked then validFor else 0s, awaited))
     pending := true
+    outdated := false
     if entry != Revoked and config.leased { arm lease for validFor } else { cancel lease }
     call()
   }
@@ -133,14 +160,36 @@ machine TicketWriter {
   routine call() {
     when calling == None and not reading else "one call at a time"
     when wanted is Some(it) else "the CIB is up to date"
+    when not outdated or it.entry != Granted else "the lease has to be renewed first"
     let validFor = if it.entry == Revoked then it.validFor else left(lease)
     let entry = if config.leased and validFor == 0s then Revoked else it.entry
-    emit WriteCib(entry, it.owner, it.term, validFor, not pending, it.awaited)
+    emit WriteCib(
+      entry,
+      it.owner,
+      it.term,
+      validFor,
+      not pending,
+      it.awaited,
+      config.leased and it.entry == Revoked and not reached
+    )
     calling := Some(entry)
     reporting := it.awaited
     pending := false
     cancel repeat
+    allowExit()
   }
+  on ClockStepped { outdated := config.leased }
+
+  on MayExit {
+    exiting := true
+    allowExit()
+  }
+  routine allowExit() {
+    when exiting and not pending else "the member stays, or its last revocation has yet to reach the CIB"
+    exiting := false
+    emit WritesDone
+  }
+
   on repeat { call() }
   on lease { ignore "the timer only measures time" }
 
@@ -168,8 +217,22 @@ machine TicketWriter {
         completeWrite(entry, reports, status, Some(config.pacemakerRefresh))
       }
       CommandWrote => completeWrite(entry, reports, Some(Unobserved), None)
+      GrantedByHand => spareHandGrant()
     }
     if pending { call() }
+  }
+
+  /// A standby stops the resources cleanly. It has a lease, so the loss policy still applies if they do not stop.
+  routine spareHandGrant() {
+    when wanted is Some(it) and not pending else "a later request follows at once"
+    if foundHandGrant {
+      request(Standby, it.owner, it.term, config.patience, true)
+      endsHandGrant := true
+    } else {
+      foundHandGrant := true
+      wanted := None
+      emit HandGrantFound
+    }
   }
 
   routine completeWrite(entry: TicketEntry, reports: bool, status: SiteStatus?, refresh: duration?) {

@@ -220,7 +220,11 @@ part of Ticket {
 
   /// The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
   /// the only lease, so it can continue in a later term without an election.
-  on Rejected(result, term: theirs) in Leader {
+  on Rejected(result, leader: owner, term: theirs, validFor) from peer in Leader {
+    if yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s {
+      if theirs > term { noteSuccessor(peer) }
+      return
+    }
     when catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term
       else "the rejection answers an earlier request"
     when left(expires) > 0s else "the lease is over"
@@ -255,20 +259,33 @@ part of Ticket {
       emit Answered(result: NoSite)
     } else if isSilent() {
       emit Declined(obstacle: NoQuorum)
+    } else if immediate and isGrantPending() {
+      emit Answered(result: More)
+      endWaits()
+      if confirmed { commitTicket() } else { sendHeartbeat() }
     } else if leader is Some(_) or revoking {
       emit Answered(result: Overgrant)
     } else if not mayOwn(self) {
       emit MembersUnsettled
     } else {
       emit Answered(result: More)
-      forced := immediate and discountsBlankMembers()
       if immediate {
-        cancel commit
-        cancel stopping
+        endWaits()
       } else {
+        forced := false
         arm commit
       }
       if phase != Candidate { elect(Admin) }
     }
+  }
+
+  /// Whether this site has won an election, and waits for a site that may still own the ticket.
+  fn isGrantPending(): bool = phase == Leader and not granted and not revoking and not releasing and not leaving
+
+  /// An operator asserts that no other site owns the ticket.
+  routine endWaits() {
+    forced := discountsBlankMembers() and not (phase == Leader and confirmed)
+    cancel commit
+    cancel stopping
   }
 }

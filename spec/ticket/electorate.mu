@@ -21,11 +21,15 @@ part of Ticket {
   fn ownIncarnation(): int = if electorate is Some(it) then it.incarnation else 0
   fn known(peer: Node): KnownPeer? = if electorate is Some(it) then get(it.peers, peer) else None
 
+  /// Whether this site has no state, and has not heard from a member that may know of an owner. Time does not end that.
+  fn lacksAnswers(): bool = if electorate is Some(it) then isBlank() and it.unheard != {} else false
+
   /// A site that has only its own file does not know which majority a running lease has. It may ask only for a ticket that is new, as
   /// far as it knows, and only because of an operator's grant or bid.
   fn mayStand(why: Reason): bool = match electorate {
     None => true
     Some(_) where not mayOwn(self) => false
+    Some(_) where lacksAnswers() => forced
     Some(it) =>
       it.basis == Shared or forced or it.basis == OwnFile and lastOwned < 0 and (why == Admin or offer is Some(_))
   }
@@ -67,6 +71,7 @@ part of Ticket {
     electorate := Some(now)
     outwaitLongerLeases(max([0s] + [it.expire + it.acquireAfter for _, it in now.peers]))
     recallPromise()
+    endBlankWait()
     if not mayOwn(self) { grantWaits := false }
     if grantWaits and mayStand(Admin) { elect(Admin) }
     when phase == Leader else "only the owner counts acknowledgements"
@@ -77,6 +82,13 @@ part of Ticket {
       // These members have dropped the heartbeat, because they did not know this process or its list.
       sendRequest(OfHeartbeat, { n for n in others() - acked where get(now.peers, n) != get(before.peers, n) })
     }
+  }
+
+  /// Once every lease that it may have promised has ended, a blank member counts like any other.
+  routine endBlankWait() {
+    when isBlank() and not armed(restartWait) and not lacksAnswers() and not isSilent()
+      else "the member still waits, or need not"
+    complete := true
   }
 
   /// A blank member may have promised the lease of a file with longer times than its own.
@@ -99,6 +111,7 @@ part of Ticket {
   fn leaseFacts(isOwner: bool): LeaseFacts =
     LeaseFacts(
       promisee: promisee(),
+      promisedTerm: promisedTerm,
       blank: isBlank(),
       ownedTerm: if isOwner then Some(term) else None,
       version: if phase == Leader and confirmed or granted or armed(hold) then Some(leaseVersion) else None

@@ -1,6 +1,7 @@
 /// The lease of the owner. A renewal has two steps: a majority acknowledges a `Heartbeat`, which extends the owner's lease, and an
 /// `Update` then announces that lease. When the lease expires, the sites start an election.
 
+use totem/clock: ClockStepped
 use ticket/messages: Reason, Request, Heartbeat, Update, Ack, Answered, Renewing
 
 part of Ticket {
@@ -36,7 +37,9 @@ part of Ticket {
 
   on lost in Follower { loseOwner(TicketLost) }
 
-  on expires in Leader {
+  on expires in Leader { endLease() }
+
+  routine endLease() {
     if withholdsVoteWhileActive() and active { arm hold for max(left(hold), config.acquireAfter) }
     loseOwner(Reacquire)
   }
@@ -78,6 +81,19 @@ part of Ticket {
   }
 
   ignore renew in Init, Follower, Candidate because "this member is not the owner"
+
+  on ClockStepped in Leader {
+    stepped := true
+    sendHeartbeat()
+  }
+
+  ignore ClockStepped in Init, Follower, Candidate because "a pause only prolongs a promise"
+
+  /// An owner whose clocks all stood still in a pause learns only from the others that its lease has ended.
+  routine noteSuccessor(peer: Node) {
+    deserters := deserters + { peer }
+    if isMajority(deserters) { endLease() }
+  }
 
   on Ack(request, leader: owner, term: theirs, round: theirRound, blank, offer: rival) from peer in Init, Leader {
     // An acknowledgement that arrives after the majority still carries the offer of its site.
@@ -121,7 +137,8 @@ part of Ticket {
 
   /// Whether no other site can hold a lease. A blank member, which started without stored state, may have promised one to a site that
   /// does not answer, so it does not count towards the majority of a new owner.
-  fn isSoleOwner(): bool = confirmed or forced or isMajority(acked - blanks) or sites() subset acked
+  fn isSoleOwner(): bool =
+    confirmed or forced or not lacksAnswers() and (isMajority(acked - blanks) or sites() subset acked)
 
   /// Whether a majority was bound to this site at one moment. Between the answers of two members, the first may have lost its state and
   /// renewed the lease of another owner. A first lease that needs several answers therefore needs each of them twice.
@@ -139,6 +156,8 @@ part of Ticket {
     arm expires for if timesLeaseFromHeartbeat() then left(pendingLease) else config.expire
     cancel pendingLease
     confirmed := true
+    deserters := {}
+    stepped := false
     promisedFor := config.expire + config.acquireAfter
     recordLeaseVersion()
     forced := false
@@ -162,7 +181,7 @@ part of Ticket {
     when confirmed and not armed(commit) and not armed(stopping)
       else "another site may own the ticket, or may still be stopping"
     when not revoking and not leaving and not releasing and not retired else "the ticket is being handed over"
-    when not timesLeaseFromHeartbeat() or left(expires) > 0s else "the lease is over"
+    when not stepped and (not timesLeaseFromHeartbeat() or left(expires) > 0s) else "the lease may be over"
     if not granted { emit Answered(result: Success) }
     unanswered := {}
     writeGrant(true)
@@ -186,6 +205,10 @@ part of Ticket {
       if catchesUpOnTerm() { reject(TermOutdated, peer) }
     } else if phase == Leader or honoursRunningLease() and other and armed(expires) {
       reject(TermStillValid, peer)
+      // Only the answers to a heartbeat of its own show this site whether it has been succeeded.
+      if phase == Leader and yieldsToMajority() and theirs > term and asked != Some(OfHeartbeat) {
+        sendHeartbeat()
+      }
     } else if other and theirs < term {
       reject(TermOutdated, peer)
     } else {

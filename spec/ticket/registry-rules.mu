@@ -35,6 +35,9 @@ part of Ticket {
   /// the majority of a new owner, unless all sites answer or an operator grants with `--immediate`.
   fn discountsBlankMembers(): bool = strict()
 
+  /// An owner ends its lease when a majority names another owner of a later term. boothd keeps it until it expires.
+  fn yieldsToMajority(): bool = strict()
+
   // ---------------------------------------------------------------- elections
 
   /// A member votes for one candidate in each term, and remembers that vote when a lease ends. A winner counts as having voted.
@@ -73,6 +76,9 @@ part of Ticket {
   /// A site revokes a grant that was in its CIB before the member started. boothd keeps it for at most one lease, and tries to reacquire
   /// the ticket.
   fn revokesOldGrant(): bool = strict()
+
+  /// A site whose cluster has a grant by hand stands for election, so that a lease replaces that grant.
+  fn keepsHandGrant(): bool = strict()
 
   /// A floating member that finds the grant in its cluster stands for election without an eligibility check. It renews that grant before
   /// it begins a handover.

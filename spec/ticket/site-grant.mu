@@ -1,7 +1,7 @@
 /// The grant in the CIB of this site, and whether resources that depend on it may be active. `ticket/cib-writer` performs the writes,
 /// and decides when the resources have stopped.
 
-use ticket/messages: SiteStatus, WriteTicket, SiteReported, GrantFound
+use ticket/messages: SiteStatus, WriteTicket, SiteReported, GrantFound, HandGrantFound
 
 part of Ticket {
   /// Grants or revokes the ticket in the CIB of this site.
@@ -62,6 +62,20 @@ part of Ticket {
     } else {
       granted := true
       arm inherited for min(config.expire, validFor)
+    }
+  }
+
+  /// The service keeps running if this site obtains a lease within `expire`. Until it has stopped otherwise, the site backs no other.
+  on HandGrantFound {
+    active := true
+    if keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent()) {
+      granted := true
+      vacant := true
+      arm inherited
+      arm hold for 2 * config.expire + config.acquireAfter
+      if phase == Init or phase == Follower { elect(Reacquire) }
+    } else {
+      writeGrant(false)
     }
   }
 

@@ -175,6 +175,10 @@ machine Ticket {
     claims: map<Node, int> = {}
     /// For operators: the sites that have not answered, and that the grant waits for because one of them may still own the ticket.
     unanswered: set<Node> = {}
+    /// The members that have named another owner since the last renewal.
+    deserters: set<Node> = {}
+    /// The clock has stepped since the last renewal, so the lease may have ended.
+    stepped: bool = false
   }
   /// The end of the owner's lease, as far as this member knows.
   timer expires = config.expire
@@ -265,7 +269,7 @@ machine Ticket {
     promisedFor := config.expire + config.acquireAfter
   }
 
-  on restartWait { complete := true }
+  on restartWait { endBlankWait() }
 
   include ticket/floating
 

@@ -1,4 +1,3 @@
-import { knownFailures } from '../simulate/cluster/known-failures.ts'
 import { faultText } from '../simulate/cluster/schedule.ts'
 import type { Counterexample, Tally } from '../simulate/cluster/simulate.ts'
 
@@ -10,15 +9,6 @@ export function tallyText(seed: number, { runs, skipped = 0, faults, simulated, 
     features === undefined ? drawn : `${runs} steered runs from seed ${seed}, which reach ${features} features`
   const beyond = excused > 0 ? `; in ${excused} of them, sites overlapped under faults beyond the assumptions` : ''
   return `${seeds}: ${faults} faults and commands in ${Math.round(simulated / 1000)} simulated seconds${beyond}`
-}
-
-export function knownFailureLines({ known = {} }: Tally): string[] {
-  return knownFailures.flatMap(({ name, summary }) => {
-    if (!known[name]) return []
-    const { runs, first } = known[name]
-    const variant = first.variant.length > 0 ? `, variant ${first.variant.join('.')}` : ''
-    return `known failure ${name}, in ${runs === 1 ? '1 run' : `${runs} runs`} (first: seed ${first.seed}${variant}): ${summary}`
-  })
 }
 
 /** `command` is the command line that runs the same simulation, without a seed. */

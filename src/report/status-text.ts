@@ -1,6 +1,6 @@
 import type { Status } from '../runtime/control/event-log.ts'
 import type { LinkStatus } from '../runtime/ring/udp.ts'
-import type { MemberStatus } from '../runtime/tickets/member.ts'
+import type { MemberStatus, ShortAcquireAfter } from '../runtime/tickets/member.ts'
 import { listText } from '../runtime/tickets/members/status.ts'
 import type { TicketStatus } from '../runtime/tickets/ticket.ts'
 import { type TracesStatus, verdictText } from '../trace/rechecks.ts'
@@ -46,10 +46,22 @@ function ticketMemberRows({ ticket, members }: TicketStatus): (readonly [string,
   const lines = [
     `${listText(members)} (${members.agreed ? 'agreed' : 'from booth.conf'})`,
     ...(members.pending === null ? [] : [`those of booth.conf are NOT IN FORCE yet: ${members.pending}`]),
+    ...(members.warnings ?? []).map(one => `WARNING: ${one}`),
     ...members.differences.map(one => `WARNING: ${one.text}`),
     ...members.unchecked.map(one => `${one} runs boothd or an earlier release, so its settings are not compared`),
   ]
   return lines.map(line => [`members of ${ticket}`, line])
+}
+
+const withoutWaitForAll =
+  'this member runs without --wait-for-all: if it loses its state while it is cut off, it can found a second registry'
+
+export function shortText({ acquireAfter, smallest }: ShortAcquireAfter): string {
+  const finding =
+    smallest === null
+      ? "no acquire-after is safe, because this site's CIB leaves resources active when the ticket is lost"
+      : `acquire-after is ${acquireAfter / 1000} s, but this site's CIB needs ${smallest / 1000} s to stop the resources`
+  return `${finding}. muster check booth.conf CIB shows why`
 }
 
 function memberRows({
@@ -59,6 +71,8 @@ function memberRows({
   tls = [],
   replication = [],
   needsRestart = [],
+  waitForAll,
+  shortAcquireAfter = [],
 }: MemberStatus): (readonly [string, string])[] {
   return [
     ['booth member', `${address} (up ${(uptime / 1000).toFixed(1)} s)`],
@@ -66,6 +80,8 @@ function memberRows({
       one => [`ticket ${one.ticket}`, `${one.granted ? '' : 'not '}granted here; owner ${printOwner(one)}`] as const,
     ),
     ...tickets.flatMap(ticketMemberRows),
+    ...shortAcquireAfter.map(one => [`lease of ${one.ticket}`, `WARNING: ${shortText(one)}`] as const),
+    ...(waitForAll === false && tickets.some(one => !one.manual) ? [['note', withoutWaitForAll] as const] : []),
     ...needsRestart.map(setting => ['needs a restart', setting] as const),
     ...tls.map(one => [`member ${one.address}`, one.connected ? 'connected' : 'NOT CONNECTED: see the log'] as const),
     ...replication.map(line => ['replication', line] as const),
@@ -95,6 +111,8 @@ export function printOwner(status: TicketStatus): string {
     awaitedSites.length > 0 && `; not granted yet: waiting for ${awaitedSites.join(' and ')}, which may still own it`,
     (nodeDown ?? obstacle) && `; ${nodeDown ?? obstacle}`,
     ...(status.members?.differences ?? []).map(one => `; ${one.member} differs in ${one.setting}`),
+    status.members?.silent?.length && `; no answer from ${status.members.silent.join(' and ')}`,
+    status.members?.majority === false && ', so there is no majority: see muster status',
     status.members?.pending && '; a change of members is pending',
   ]
     .filter(Boolean)

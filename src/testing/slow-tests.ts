@@ -96,7 +96,7 @@ export const slowTests: readonly string[] = [
   'src/simulate/cluster/gate.test.ts',
   'src/simulate/cluster/grey-failures.test.ts',
   'src/simulate/cluster/kept-runs.test.ts',
-  'src/simulate/cluster/known-failures.test.ts',
+  'src/simulate/cluster/fresh-answers.test.ts',
   'src/simulate/cluster/layouts.test.ts',
   'src/simulate/cluster/life-cycle.test.ts',
   'src/simulate/cluster/members.test.ts',

@@ -42,8 +42,8 @@ function clockSteps(others: Program, secured: boolean): Scenario['play'] {
       members.process(member).signal('SIGUSR2')
       await members.logs(member, logged)
     }
-    await members.keeps(a, () => step(a, hour, /the system clock stepped by 3600 s/))
-    await members.keeps(a, () => step(a, -hour, /the system clock stepped by -7200 s/))
+    await members.keeps(a, () => step(a, hour, /the clock was stepped by \+3600 s/))
+    await members.keeps(a, () => step(a, -hour, /the clock was stepped by -7200 s/))
     if (others === 'boothd') return
     await members.keeps(a, () => Promise.all([step(b, hour, /by 3600 s/), step(arbitrator, -hour, /by -3600 s/)]))
   })

@@ -4,7 +4,7 @@ import type { TMutant } from '../../../src/lang/typed.ts'
 import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
 import type { Spec } from '../../../src/simulate/cluster/daemons.ts'
 import { runSchedule } from '../../../src/simulate/cluster/run.ts'
-import { drawTrial, isFinding } from '../../../src/simulate/cluster/simulate.ts'
+import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
 import { createSteering, type Lineage, runCovered } from '../../../src/simulate/cluster/steering.ts'
 import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
@@ -72,7 +72,7 @@ async function hunt(
     const run = await runCovered(trial)
     steering.learn(lineage, run)
     const { violation } = run
-    if (!violation || !isFinding(violation)) continue
+    if (!violation) continue
     const own = await violationOf(trial, shipped)
     if (own) shippedFaults.push(`${lineageText(lineage)} violates ${own.property}`)
     const found = own ? undefined : await culpritOf(trial, violation, program, compiler)
@@ -106,7 +106,7 @@ async function culpritOf(
 
 async function violationOf(trial: Scheduled, spec: Spec): Promise<Violation | undefined> {
   const { violation } = await runSchedule({ ...trial, spec }, trial.faults)
-  return isFinding(violation) ? violation : undefined
+  return violation
 }
 
 function lineageText({ seed, variant }: Lineage): string {

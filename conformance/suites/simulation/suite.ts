@@ -1,6 +1,6 @@
 import { predict } from '../../../src/advise/cib/dry-run/predict.ts'
 import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
-import { counterexampleLines, knownFailureLines, tallyText } from '../../../src/report/cluster-simulation.ts'
+import { counterexampleLines, tallyText } from '../../../src/report/cluster-simulation.ts'
 import { simulateClusters } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
 import type { SuiteResult } from '../suite.ts'
@@ -45,11 +45,7 @@ async function campaign(
         },
       ]
     : []
-  const told = [
-    tallyText(seed, tally),
-    `${tally.dryRuns} changes did what their dry runs said`,
-    ...knownFailureLines(tally),
-  ]
+  const told = [tallyText(seed, tally), `${tally.dryRuns} changes did what their dry runs said`]
   const { runs, faults } = tally
   return {
     suite,

@@ -5,6 +5,7 @@ import {
   alter,
   dropKeys,
   emptySet,
+  first,
   has,
   intersect,
   keepKeys,
@@ -62,7 +63,7 @@ export type Agreement = Rec & {
 
 /**
  * What a member says about itself. `stored`: its agreement would outlast it. `settled`: it has no lease from the majority of an earlier
- * list. `ownedTerm`: it has a lease in this term.
+ * list, and no promise to a former owner. `ownedTerm`: it has a lease in this term.
  */
 export type Statement = Rec & {
   readonly settings: MemberSettings
@@ -250,6 +251,13 @@ export function awaitedFor(own: Statement, statements: SortedMap<NodeId, Stateme
   )
 }
 
+/** The list with which a ticket begins, given the agreements of the member's other tickets. */
+export function inheritedList(others: List<Agreement>): SortedMap<NodeId, Seat> | null {
+  return first(
+    new List<SortedMap<NodeId, Seat>>(others.items.filter(it => it.version !== noVersion).map(it => it.members)),
+  )
+}
+
 export function hasSameList(a: Agreement, b: Agreement): boolean {
   return a.version === b.version && same(a.members, b.members)
 }
@@ -303,7 +311,7 @@ export function whyUnsafe(
   return same(wanted, own.settings.members)
     ? null
     : size(retired) !== 0
-        ? RetiresOwner$({ kind: 'RetiresOwner', site: min(retired, '118:50') })
+        ? RetiresOwner$({ kind: 'RetiresOwner', site: min(retired, '122:50') })
         : own.agreement.version !== noVersion && 2 * size(added) > size(wanted)
             ? NewMajority$({ kind: 'NewMajority', added })
             : !own.settings.registry && !own.settings.manual && size(changed) > 1

@@ -25,6 +25,9 @@ export type MemberStatement = Rec & {
   readonly asks: boolean
 }
 
+/** Answers `AskStatement` from a stranger: the sender belongs to a registry that does not list the receiver. */
+export type Unlisted = Rec & { readonly kind: 'Unlisted' }
+
 export const ChallengeShape: RecordShape = {
   kind: 'record',
   name: 'Challenge',
@@ -45,3 +48,5 @@ export const MemberStatementShape: RecordShape = {
     { name: 'asks', shape: { kind: 'bool' } },
   ],
 }
+
+export const UnlistedShape: RecordShape = { kind: 'record', name: 'Unlisted', tag: true, fields: [] }

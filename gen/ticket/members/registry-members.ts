@@ -69,6 +69,8 @@ import {
   ChallengeShape,
   type MemberStatement,
   MemberStatementShape,
+  type Unlisted,
+  UnlistedShape,
 } from '../../ticket/members/messages.ts'
 import {
   type AgreementStored,
@@ -119,6 +121,11 @@ import {
  * nothing afterwards.
  * 3. A member without a stored list takes that of any member that it hears. No member acknowledges a site with an earlier list.
  *
+ * A step also needs fresh answers from a majority of the list that it creates, so that it never ends a working majority.
+ *
+ * New members found a registry only if nothing shows that one exists. A member of an existing one answers them with `Unlisted`. If
+ * they cannot reach any, only `waitsForAll` keeps them from it.
+ *
  * Each member sends its whole `Statement` whenever that changes, and repeats it. A statement stays true of the past, so late and lost
  * ones do no harm. In booth's protocol, and for manual tickets, members only compare their settings.
  *
@@ -140,16 +147,26 @@ const MemberSettings$ = maker<MemberSettings>(
   'manual',
   'fractions',
 )
-const MembersForced$ = maker<MembersForced>('kind', 'missing')
+const MembersForced$ = maker<MembersForced>('kind', 'missing', 'wasDue')
 const ElectorateChanged$ = maker<ElectorateChanged>('kind', 'electorate')
+const Unlisted$ = maker<Unlisted>('kind')
 const CheckLease$ = maker<CheckLease>('kind')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'promisedTerm')
 const ContactsChanged$ = maker<ContactsChanged>('kind', 'addresses')
 const MemberStatement$ = maker<MemberStatement>('kind', 'statement', 'challenge', 'echo', 'asks')
 const AskStatement$ = maker<AskStatement>('kind')
 const Ballot$ = maker<Ballot>('number', 'members')
 const Statement$ = maker<Statement>('settings', 'agreement', 'stored', 'settled', 'ownedTerm')
-const Electorate$ = maker<Electorate>('version', 'voters', 'sites', 'candidates', 'basis', 'incarnation', 'peers')
+const Electorate$ = maker<Electorate>(
+  'version',
+  'voters',
+  'sites',
+  'candidates',
+  'basis',
+  'incarnation',
+  'peers',
+  'unheard',
+)
 const KnownPeer$ = maker<KnownPeer>('incarnation', 'hasList', 'expire', 'acquireAfter', 'hasOtherUnit', 'ownedTerm')
 const Challenge$ = maker<Challenge>('incarnation', 'count')
 
@@ -159,6 +176,8 @@ export interface RegistryMembersConfig {
   readonly idleInterval: number
   /** Whether the member floats, and keeps its agreement in its site's cluster. */
   readonly storesInCluster: boolean
+  /** `--wait-for-all`: a site without state waits until all sites have answered it, however long that takes. */
+  readonly waitsForAll: boolean
 }
 
 export interface RegistryMembersState {
@@ -169,6 +188,10 @@ export interface RegistryMembersState {
   readonly actsForSite: boolean
   /** The members of the file were changed while this member had no list. */
   readonly wasEdited: boolean
+  /**
+   * A floating member has found a confirmed list in its cluster. It is blank at each start, but its site is not without state.
+   */
+  readonly hasInherited: boolean
   /** What the other members, `Ticket` and the host were last told. */
   readonly stated: Statement | null
   readonly published: Electorate | null
@@ -182,6 +205,9 @@ export interface RegistryMembersState {
   readonly echoes: SortedMap<NodeId, Challenge>
   /** The peers that answer, but make no statement: boothd, or an earlier release. */
   readonly unversioned: SortedSet<NodeId>
+  readonly unanswered: SortedSet<NodeId>
+  /** The peers that have answered with `Unlisted`, and have made no statement since. */
+  readonly unlistedBy: SortedSet<NodeId>
   /** Within a step: the peers that wait for a statement, and those whose own is wanted. */
   readonly owed: SortedSet<NodeId>
   readonly polled: SortedSet<NodeId>
@@ -215,6 +241,7 @@ function fresh({ config }: RegistryMembersGiven): RegistryMembersState {
     inCluster: null,
     actsForSite: !config.storesInCluster,
     wasEdited: false,
+    hasInherited: false,
     stated: null,
     published: null,
     contacts: emptyMap<NodeId, string>(),
@@ -224,6 +251,8 @@ function fresh({ config }: RegistryMembersGiven): RegistryMembersState {
     sessions: emptyMap<NodeId, number>(),
     echoes: emptyMap<NodeId, Challenge>(),
     unversioned: emptySet<NodeId>(),
+    unanswered: emptySet<NodeId>(),
+    unlistedBy: emptySet<NodeId>(),
     owed: emptySet<NodeId>(),
     polled: emptySet<NodeId>(),
     isBusy: false,
@@ -240,6 +269,7 @@ function copy(state: RegistryMembersState): Open<RegistryMembersState> {
     inCluster: state.inCluster,
     actsForSite: state.actsForSite,
     wasEdited: state.wasEdited,
+    hasInherited: state.hasInherited,
     stated: state.stated,
     published: state.published,
     contacts: state.contacts,
@@ -249,6 +279,8 @@ function copy(state: RegistryMembersState): Open<RegistryMembersState> {
     sessions: state.sessions,
     echoes: state.echoes,
     unversioned: state.unversioned,
+    unanswered: state.unanswered,
+    unlistedBy: state.unlistedBy,
     owed: state.owed,
     polled: state.polled,
     isBusy: state.isBusy,
@@ -269,6 +301,7 @@ function react(name: string): Reaction<RegistryMembersWork> {
     .with('ForceMembers', () => x => onForceMembers(x))
     .with('LeaseChecked', () => (x, { body }) => onLeaseChecked(x, body as LeaseChecked))
     .with('AskStatement', () => (x, { from }) => onAskStatement(x, from))
+    .with('Unlisted', () => (x, { from }) => onUnlisted(x, from))
     .with('MemberStatement', () => (x, { body, from }) => onMemberStatement(x, body as MemberStatement, from))
     .with('MyIndex', () => (x, { body, from }) => onMyIndex(x, body as MyIndex, from))
     .with('Heartbeat', () => (x, { body, from }) => onHeartbeat(x, body as Heartbeat, from))
@@ -281,17 +314,18 @@ function onMemberStarted(
   { settings: given2, incarnation, restored, wasInUse, sibling, isAdded }: MemberStarted,
 ): void {
   const { config, state } = x
-  state.settings = x.wrote(42, given2)
-  state.ownProcess = x.wrote(43, incarnation)
-  state.agreement = x.wrote(44, restored ?? state.agreement)
-  if (x.asked(45, config.storesInCluster)) {
-    state.inCluster = x.wrote(46, restored)
+  state.settings = x.wrote(51, given2)
+  state.ownProcess = x.wrote(52, incarnation)
+  state.agreement = x.wrote(53, restored ?? state.agreement)
+  if (x.asked(54, config.storesInCluster)) {
+    state.inCluster = x.wrote(55, restored)
   }
-  if (x.asked(47, wasInUse)) {
+  if (x.asked(56, wasInUse)) {
     found(x, firstVersion, state.settings.members)
   }
+  state.hasInherited = x.wrote(57, config.storesInCluster && state.agreement.version >= firstVersion)
   if (sibling !== null) {
-    if (x.asked(48, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
+    if (x.asked(58, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
       adopt(x, tentativeVersion, sibling)
     }
     found(x, tentativeVersion, sibling)
@@ -301,25 +335,25 @@ function onMemberStarted(
 
 function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: SettingsReloaded): void {
   const { state } = x
-  if (x.asked(49, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
-    state.wasEdited = x.wrote(50, true)
+  if (x.asked(59, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
+    state.wasEdited = x.wrote(60, true)
   }
-  state.settings = x.wrote(51, given2)
-  state.mayPropose = x.wrote(52, true)
+  state.settings = x.wrote(61, given2)
+  state.mayPropose = x.wrote(62, true)
   review(x)
 }
 
 function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: AgreementStored): void {
   const { state } = x
-  state.inCluster = x.wrote(53, stored)
+  state.inCluster = x.wrote(63, stored)
   review(x)
 }
 
 function onCandidacyChanged(x: RegistryMembersWork, { principal }: CandidacyChanged): void {
   const { state } = x
-  if (!x.asked(54, principal !== state.actsForSite)) return x.refuse(54) // nothing has changed
-  state.actsForSite = x.wrote(55, principal)
-  state.polled = x.wrote(56, keysOf(state.contacts))
+  if (!x.asked(64, principal !== state.actsForSite)) return x.refuse(64) // nothing has changed
+  state.actsForSite = x.wrote(65, principal)
+  state.polled = x.wrote(66, keysOf(state.contacts))
   review(x)
 }
 
@@ -336,7 +370,7 @@ function onForceMembers(x: RegistryMembersWork): void {
   const isDue = agreesOnList(state.settings) &&
     (!same(state.agreement.members, state.settings.members) ||
       state.statements.values.some(it => !same(it.agreement.members, state.settings.members)))
-  if (x.asked(57, isDue && size(missing) === 0)) {
+  if (x.asked(67, isDue && size(missing) === 0)) {
     adopt(
       x,
       int(
@@ -345,37 +379,49 @@ function onForceMembers(x: RegistryMembersWork): void {
             List.of<number>(state.agreement.version),
             new List<number>(state.statements.values.map(it2 => it2.agreement.version)),
           ),
-          '108:13',
+          '123:13',
         ) +
           2,
-        '108:13',
+        '123:13',
       ),
       state.settings.members,
     )
   }
-  x.emit(MembersForced$({ kind: 'MembersForced', missing: isDue ? missing : emptySet<NodeId>() }))
+  x.emit(MembersForced$({ kind: 'MembersForced', missing: isDue ? missing : emptySet<NodeId>(), wasDue: isDue }))
   review(x)
 }
 
 function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
   const { state } = x
   learnList(x)
-  if (x.asked(58, isAgreed(x) && state.actsForSite)) {
+  if (x.asked(68, isAgreed(x) && state.actsForSite)) {
     takePartInBallot(x, facts)
   }
   publish(x, facts)
   // nothing has changed for the election
-  if (!x.asked(59, !same(state.published, electorateNow(x)))) return x.refuse(59)
-  state.published = x.wrote(60, electorateNow(x))
+  if (!x.asked(69, !same(state.published, electorateNow(x)))) return x.refuse(69)
+  state.published = x.wrote(70, electorateNow(x))
   x.emit(ElectorateChanged$({ kind: 'ElectorateChanged', electorate: electorateNow(x) }))
 }
 
 /** spec/ticket/members/sessions.mu */
 function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(61, has(keysOf(state.contacts), peer))) return x.refuse(61) // the sender is no member
-  state.owed = x.wrote(62, union(state.owed, setOf<NodeId>([peer])))
-  askPeer(x, peer)
+  if (x.asked(71, has(keysOf(state.contacts), peer))) {
+    state.owed = x.wrote(72, union(state.owed, setOf<NodeId>([peer])))
+    askPeer(x, peer)
+  } else if (x.asked(73, isAgreed(x))) {
+    x.send(Unlisted$({ kind: 'Unlisted' }), peer)
+  }
+}
+
+/** spec/ticket/members/sessions.mu */
+function onUnlisted(x: RegistryMembersWork, peer: NodeId): void {
+  const { state } = x
+  // the sender is no member, or has listed this one since
+  if (!x.asked(74, has(without(keysOf(state.contacts), keysOf(state.statements)), peer))) return x.refuse(74)
+  state.unlistedBy = x.wrote(75, union(state.unlistedBy, setOf<NodeId>([peer])))
+  review(x)
 }
 
 /** spec/ticket/members/sessions.mu */
@@ -386,32 +432,33 @@ function onMemberStatement(
 ): void {
   const { self, state } = x
   // the sender is no other member
-  if (!x.asked(63, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(63)
-  state.echoes = x.wrote(64, put(state.echoes, peer, challenge))
+  if (!x.asked(76, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(76)
+  state.echoes = x.wrote(77, put(state.echoes, peer, challenge))
   const isKnown = get(state.processes, peer) === challenge.incarnation
   const isFresh: boolean = echo !== null
     ? same(echo, challengeTo(x, peer)) || isKnown && echo.incarnation === state.ownProcess
     : false
-  if (x.asked(65, !isFresh)) {
-    state.polled = x.wrote(66, union(state.polled, setOf<NodeId>([peer])))
+  if (x.asked(78, !isFresh)) {
+    state.polled = x.wrote(79, union(state.polled, setOf<NodeId>([peer])))
   } else if (x.asked(
-    67,
+    80,
     !isKnown ||
       statement.agreement.version >=
-        valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:42:61').agreement.version,
+        valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:59:61').agreement.version,
   )) {
-    if (x.asked(68, !isKnown)) {
-      state.sessions = x.wrote(
-        69,
-        put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:43:42')),
-      )
+    if (x.asked(81, same(echo, challengeTo(x, peer)))) {
+      state.unanswered = x.wrote(82, without(state.unanswered, setOf<NodeId>([peer])))
     }
-    state.processes = x.wrote(70, put(state.processes, peer, challenge.incarnation))
-    state.statements = x.wrote(71, put(state.statements, peer, statement))
-    state.unversioned = x.wrote(72, without(state.unversioned, setOf<NodeId>([peer])))
+    if (x.asked(83, !isKnown)) {
+      renewChallenge(x, peer)
+    }
+    state.unlistedBy = x.wrote(84, without(state.unlistedBy, setOf<NodeId>([peer])))
+    state.processes = x.wrote(85, put(state.processes, peer, challenge.incarnation))
+    state.statements = x.wrote(86, put(state.statements, peer, statement))
+    state.unversioned = x.wrote(87, without(state.unversioned, setOf<NodeId>([peer])))
   }
-  if (x.asked(73, asks)) {
-    state.owed = x.wrote(74, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(88, asks)) {
+    state.owed = x.wrote(89, union(state.owed, setOf<NodeId>([peer])))
   }
   review(x)
 }
@@ -424,8 +471,8 @@ function onMyIndex(x: RegistryMembersWork, { incarnation }: MyIndex, peer: NodeI
 /** spec/ticket/members/sessions.mu */
 function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(75, has(keysOf(state.contacts), peer))) return x.refuse(75) // the sender is no member
-  if (x.asked(76, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
+  if (!x.asked(90, has(keysOf(state.contacts), peer))) return x.refuse(90) // the sender is no member
+  if (x.asked(91, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
     found(x, firstVersion, state.settings.members)
     review(x)
   }
@@ -435,8 +482,8 @@ function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: N
 /** spec/ticket/members/sessions.mu */
 function onRestate(x: RegistryMembersWork): void {
   const { state } = x
-  state.polled = x.wrote(77, without(keysOf(state.contacts), state.unversioned))
-  state.mayPropose = x.wrote(78, true)
+  callRoll(x)
+  state.mayPropose = x.wrote(92, true)
   review(x)
 }
 
@@ -462,7 +509,7 @@ function review(x: RegistryMembersWork): void {
   if (x.asked(5, agreesOnList(state.settings))) {
     x.emit(CheckLease$({ kind: 'CheckLease' }))
   } else {
-    publish(x, LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null }))
+    publish(x, LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null, promisedTerm: 0 }))
   }
 }
 
@@ -488,23 +535,25 @@ function learnList(x: RegistryMembersWork): void {
 
 function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { self, state } = x
-  const addresses = mapValues(merge(inForce(x).members, state.settings.members), seat => seat.address)
+  const proposed = given(inForce(x).promised, it => it !== null ? it.members : emptyMap<NodeId, Seat>())
+  const addresses = mapValues(merge(merge(proposed, inForce(x).members), state.settings.members), seat => seat.address)
   const added = without(keysOf(addresses), keysOf(state.contacts))
   if (x.asked(8, !same(addresses, state.contacts))) {
     x.emit(ContactsChanged$({ kind: 'ContactsChanged', addresses }))
   }
   sendStatement(x, statementWith(x, facts), added)
   state.contacts = x.wrote(9, addresses)
+  state.unanswered = x.wrote(10, without(union(state.unanswered, added), setOf<NodeId>([self])))
   forgetStrangers(x)
-  scheduleRepeat(
-    x,
-    agreesOnList(state.settings) &&
-      (facts.blank ||
-        isChanging(x) ||
-        !same(
-          without(without(keysOf(state.contacts), keysOf(state.statements)), state.unversioned),
-          setOf<NodeId>([self]),
-        )),
+  scheduleRepeat(x, size(state.unanswered) !== 0 || agreesOnList(state.settings) && (facts.blank || isChanging(x)))
+}
+
+/** spec/ticket/members/sessions.mu */
+function renewChallenge(x: RegistryMembersWork, peer: NodeId): void {
+  const { state } = x
+  state.sessions = x.wrote(
+    11,
+    put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:34:58')),
   )
 }
 
@@ -514,20 +563,20 @@ function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
  */
 function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void {
   const { state } = x
-  if (!x.asked(10, has(keysOf(state.contacts), peer))) return // the sender is no member
+  if (!x.asked(12, has(keysOf(state.contacts), peer))) return // the sender is no member
   const it = get(state.statements, peer)
   matched: {
     if (it === null) {
-      if (x.asked(11, incarnation !== 0)) {
+      if (x.asked(13, incarnation !== 0)) {
         askPeer(x, peer)
         break matched
       }
     }
     if (it !== null) {
-      if (x.asked(12, incarnation !== 0)) {
+      if (x.asked(14, incarnation !== 0)) {
         if (x.asked(
-          13,
-          valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:70:12') !== incarnation ||
+          15,
+          valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:89:12') !== incarnation ||
             agreesOnList(state.settings) && !knownPeer(x, peer, it).hasList,
         )) {
           askPeer(x, peer)
@@ -536,17 +585,24 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
       }
     }
     if (it !== null) {
-      if (x.asked(14, !agreesOnList(it.settings))) {
+      if (x.asked(16, !agreesOnList(it.settings))) {
         // such a member names no incarnation
         break matched
       }
     }
     {
-      if (!x.asked(15, !has(state.unversioned, peer))) return // it is known to make no statement
-      state.unversioned = x.wrote(16, union(state.unversioned, setOf<NodeId>([peer])))
-      state.statements = x.wrote(17, dropKeys(state.statements, setOf<NodeId>([peer])))
-      state.processes = x.wrote(18, dropKeys(state.processes, setOf<NodeId>([peer])))
-      state.echoes = x.wrote(19, dropKeys(state.echoes, setOf<NodeId>([peer])))
+      if (x.asked(17, has(state.unversioned, peer))) {
+        if (!x.asked(18, has(state.unanswered, peer))) return // it is known to make no statement
+        state.unanswered = x.wrote(19, without(state.unanswered, setOf<NodeId>([peer])))
+        review(x)
+        break matched
+      }
+    }
+    {
+      state.unversioned = x.wrote(20, union(state.unversioned, setOf<NodeId>([peer])))
+      state.statements = x.wrote(21, dropKeys(state.statements, setOf<NodeId>([peer])))
+      state.processes = x.wrote(22, dropKeys(state.processes, setOf<NodeId>([peer])))
+      state.echoes = x.wrote(23, dropKeys(state.echoes, setOf<NodeId>([peer])))
       askPeer(x, peer)
       break matched
     }
@@ -556,17 +612,24 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
 /** spec/ticket/members/sessions.mu */
 function askPeer(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  state.polled = x.wrote(20, union(state.polled, setOf<NodeId>([peer])))
+  state.polled = x.wrote(24, union(state.polled, setOf<NodeId>([peer])))
   review(x)
+}
+
+/** spec/ticket/members/sessions.mu */
+function callRoll(x: RegistryMembersWork): void {
+  const { self, state } = x
+  state.polled = x.wrote(25, keysOf(state.contacts))
+  state.unanswered = x.wrote(26, without(keysOf(state.contacts), setOf<NodeId>([self])))
 }
 
 /** spec/ticket/members/sessions.mu */
 function scheduleRepeat(x: RegistryMembersWork, busy: boolean): void {
   const { config, state } = x
-  if (x.asked(21, busy && !state.isBusy || !has(state.armed, restate))) {
-    x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:99:7'))
+  if (x.asked(27, busy !== state.isBusy || !has(state.armed, restate))) {
+    x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:127:7'))
   }
-  state.isBusy = x.wrote(22, busy)
+  state.isBusy = x.wrote(28, busy)
 }
 
 /** spec/ticket/members/sessions.mu */
@@ -577,10 +640,10 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
     state.owed,
     same(state.stated, own) ? intersect(keysOf(state.echoes), asked) : keysOf(state.echoes),
   )
-  state.stated = x.wrote(23, own)
-  state.owed = x.wrote(24, emptySet<NodeId>())
-  state.polled = x.wrote(25, emptySet<NodeId>())
-  if (!x.asked(26, state.actsForSite)) return // another partition may act for this site
+  state.stated = x.wrote(29, own)
+  state.owed = x.wrote(30, emptySet<NodeId>())
+  state.polled = x.wrote(31, emptySet<NodeId>())
+  if (!x.asked(32, state.actsForSite)) return // another partition may act for this site
   for (const peer of told.items) {
     x.send(
       MemberStatement$({
@@ -593,7 +656,7 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
       peer,
     )
   }
-  if (x.asked(27, !subset(asked, told))) {
+  if (x.asked(33, !subset(asked, told))) {
     x.send(AskStatement$({ kind: 'AskStatement' }), without(asked, told))
   }
 }
@@ -601,21 +664,24 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
 /** spec/ticket/members/sessions.mu */
 function forgetStrangers(x: RegistryMembersWork): void {
   const { state } = x
-  state.statements = x.wrote(28, keepKeys(state.statements, keysOf(state.contacts)))
-  state.processes = x.wrote(29, keepKeys(state.processes, keysOf(state.contacts)))
-  state.echoes = x.wrote(30, keepKeys(state.echoes, keysOf(state.contacts)))
-  state.unversioned = x.wrote(31, intersect(state.unversioned, keysOf(state.contacts)))
+  state.statements = x.wrote(34, keepKeys(state.statements, keysOf(state.contacts)))
+  state.processes = x.wrote(35, keepKeys(state.processes, keysOf(state.contacts)))
+  state.echoes = x.wrote(36, keepKeys(state.echoes, keysOf(state.contacts)))
+  state.unversioned = x.wrote(37, intersect(state.unversioned, keysOf(state.contacts)))
+  state.unanswered = x.wrote(38, intersect(state.unanswered, keysOf(state.contacts)))
+  state.unlistedBy = x.wrote(39, intersect(state.unlistedBy, keysOf(state.contacts)))
 }
 
 /** spec/ticket/members/ballots.mu */
 function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { state } = x
+  const before2 = state.agreement.promised
   state.agreement = x.wrote(
-    32,
+    40,
     alter(state.agreement, {
       promised: highest(
         concat(
-          List.of<Ballot | null>(state.agreement.promised),
+          List.of<Ballot | null>(before2),
           new List<Ballot | null>(current(x, facts).values.map(it => it.agreement.promised)),
         ),
       ),
@@ -623,19 +689,28 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   )
   const earlier = highest(new List<Ballot | null>(current(x, facts).values.map(it2 => it2.agreement.accepted)))
   propose(x, earlier !== null ? earlier.members : wantedStep(x, facts))
-  if (!x.asked(33, state.agreement.promised !== null)) return // no change is in progress
+  if (!x.asked(41, state.agreement.promised !== null)) return // no change is in progress
   const ballot = state.agreement.promised
   if (ballot !== null) {
+    if (x.asked(42, !same(state.agreement.promised, before2))) {
+      for (const peer of keysOf(state.statements).items) {
+        renewChallenge(x, peer)
+      }
+      callRoll(x)
+    }
     const isPrepared = isQuorum(
       x,
       setOf<NodeId>(pairs(binding(x, facts)).filter(([n, it3]) => same(it3.promised, ballot)).map(([n, it3]) => n)),
     ) &&
       same((earlier ?? ballot).members, ballot.members)
-    if (x.asked(34, (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts))) {
-      state.agreement = x.wrote(35, alter(state.agreement, { accepted: ballot }))
+    if (x.asked(
+      43,
+      (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts) && hasMajority(x, ballot.members, facts),
+    )) {
+      state.agreement = x.wrote(44, alter(state.agreement, { accepted: ballot }))
     }
-    if (x.asked(36, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
-      adopt(x, int(state.agreement.version + 1, 'spec/ticket/members/ballots.mu:45:53'), ballot.members)
+    if (x.asked(45, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
+      adopt(x, int(state.agreement.version + 1, 'spec/ticket/members/ballots.mu:50:53'), ballot.members)
     }
   } else {}
 }
@@ -643,18 +718,18 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
 /** spec/ticket/members/ballots.mu */
 function propose(x: RegistryMembersWork, next: SortedMap<NodeId, Seat> | null): void {
   const { state } = x
-  if (!x.asked(37, next !== null)) return // there is nothing to propose, or a ballot has just begun
+  if (!x.asked(46, next !== null)) return // there is nothing to propose, or a ballot has just begun
   if (next !== null) {
-    if (!x.asked(38, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
+    if (!x.asked(47, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
     const before2 = state.agreement.promised ?? Ballot$({ number: 0, members: emptyMap<NodeId, Seat>() })
-    if (!x.asked(39, !same(before2.members, next))) return // that list is being voted on
+    if (!x.asked(48, !same(before2.members, next))) return // that list is being voted on
     state.agreement = x.wrote(
-      40,
+      49,
       alter(state.agreement, {
-        promised: Ballot$({ number: int(before2.number + 1, 'spec/ticket/members/ballots.mu:59:47'), members: next }),
+        promised: Ballot$({ number: int(before2.number + 1, 'spec/ticket/members/ballots.mu:64:47'), members: next }),
       }),
     )
-    state.mayPropose = x.wrote(41, false)
+    state.mayPropose = x.wrote(50, false)
   } else {}
 }
 
@@ -679,9 +754,17 @@ function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement 
     settings: state.settings,
     agreement: inForce(x),
     stored: !config.storesInCluster || same(state.inCluster, state.agreement),
-    settled: (facts.version ?? state.agreement.version) === state.agreement.version,
+    settled: (facts.version ?? state.agreement.version) === state.agreement.version && !backsFormerOwner(x, facts),
     ownedTerm: facts.ownedTerm,
   })
+}
+
+/**
+ * After a restart, a member keeps its promise for a whole lease. Until then, its vote is of no use to a later owner.
+ */
+function backsFormerOwner({ state }: RegistryMembersReading, facts: LeaseFacts): boolean {
+  return facts.promisee !== null &&
+    pairs(state.statements).some(([n, it]) => n !== facts.promisee && (it.ownedTerm ?? -1) > facts.promisedTerm)
 }
 
 function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId> {
@@ -709,7 +792,25 @@ function electorateNow(x: RegistryMembersReading): Electorate {
     basis: basis(x),
     incarnation: state.ownProcess,
     peers: mapValues(state.statements, (it2, n) => knownPeer(x, n, it2)),
+    unheard: unheard(x),
   })
+}
+
+/**
+ * The members that keep a site without state waiting. The list in force may be that of a retired member, so the file counts too.
+ */
+function unheard(x: RegistryMembersReading): SortedSet<NodeId> {
+  const { config, self, state } = x
+  const sites2 = union(sitesOf(inForce(x).members), sitesOf(state.settings.members))
+  const heard = union(
+    union(setOf<NodeId>([self]), state.unversioned),
+    setOf<NodeId>(
+      pairs(state.statements).filter(([n, it]) => same(it.agreement.members, inForce(x).members)).map(([n, it]) => n),
+    ),
+  )
+  return !has(sites2, self)
+    ? emptySet<NodeId>()
+    : config.waitsForAll && !state.hasInherited ? union(state.unlistedBy, without(sites2, heard)) : state.unlistedBy
 }
 
 /**
@@ -719,24 +820,26 @@ function electorateNow(x: RegistryMembersReading): Electorate {
  */
 function basis(x: RegistryMembersReading): Basis {
   const { state } = x
-  return isAgreed(x) || subset(sitesOf(state.settings.members), sharingFile(x)) || size(state.unversioned) !== 0
-    ? 'Shared'
-    : meets(sitesOf(state.settings.members), without(keysOf(state.statements), sharingFile(x)))
-        ? 'Doubtful'
-        : state.statements.values.some(it => !it.settings.registry)
-            ? 'Shared'
-            : size(state.settings.members) > 3
-                ? 'Doubtful'
-                : state.wasEdited ||
-                    meets(keysOf(state.settings.members), without(keysOf(state.statements), sharingFile(x)))
+  return size(state.unlistedBy) !== 0 && state.agreement.version < firstVersion
+    ? 'Doubtful'
+    : isAgreed(x) || subset(sitesOf(state.settings.members), sharingFile(x)) || size(state.unversioned) !== 0
+        ? 'Shared'
+        : meets(sitesOf(state.settings.members), without(keysOf(state.statements), sharingFile(x)))
+            ? 'Doubtful'
+            : state.statements.values.some(it => !it.settings.registry)
+                ? 'Shared'
+                : size(state.settings.members) > 3
                     ? 'Doubtful'
-                    : 'OwnFile'
+                    : state.wasEdited ||
+                        meets(keysOf(state.settings.members), without(keysOf(state.statements), sharingFile(x)))
+                        ? 'Doubtful'
+                        : 'OwnFile'
 }
 
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
-    incarnation: valueAt(state.processes, peer, '199:20'),
+    incarnation: valueAt(state.processes, peer, '225:20'),
     hasList: agreesOnList(it.settings)
       ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
       : same(it.settings.members, inForce(x).members),
@@ -811,6 +914,20 @@ function wantedStep(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<Nod
 }
 
 /**
+ * Whether a majority of a list can vote, and has answered since this member's promise and at the latest roll call. A list without
+ * one could neither renew the lease nor be changed again. (spec/ticket/members/ballots.mu)
+ */
+function hasMajority(x: RegistryMembersReading, next: SortedMap<NodeId, Seat>, facts: LeaseFacts): boolean {
+  const { self, state } = x
+  const free = setOf<NodeId>(
+    pairs(merge(state.statements, mapOf<NodeId, Statement>([[self, statementWith(x, facts)]]))).filter(
+      ([n, it]) => it.settled
+    ).map(([n, it]) => n),
+  )
+  return 2 * size(without(intersect(keysOf(next), union(free, state.unversioned)), state.unanswered)) > size(next)
+}
+
+/**
  * A site that has accepted its own removal has no lease. A blank member may have promised one to any other.
  * (spec/ticket/members/ballots.mu)
  */
@@ -825,95 +942,111 @@ const settings: Settings<RegistryMembersConfig> = {
     { name: 'busyInterval', shape: { kind: 'duration' }, optional: true },
     { name: 'idleInterval', shape: { kind: 'duration' }, optional: true },
     { name: 'storesInCluster', shape: { kind: 'bool' }, optional: true },
+    { name: 'waitsForAll', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     busyInterval: () => 5000,
     idleInterval: () => 60000,
     storesInCluster: () => false,
+    waitsForAll: () => false,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 118, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
-  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
-  /* 2 */ { kind: 'assign', file, line: 124, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
-  /* 3 */ { kind: 'assign', file, line: 125, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 4 */ { kind: 'when', file, line: 130, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
-  /* 5 */ { kind: 'if', file, line: 131, column: 8, text: 'agreesOnList(settings)' },
-  /* 6 */ { kind: 'if', file, line: 153, column: 10, text: 'isLater or isChosen' },
-  /* 7 */ { kind: 'if', file, line: 155, column: 8, text: 'keys(settings.members) subset sharingFile()' },
-  /* 8 */ { kind: 'if', file, line: 161, column: 8, text: 'addresses != contacts' },
-  /* 9 */ { kind: 'assign', file, line: 164, column: 5, text: 'contacts := addresses', field: 'contacts' },
-  /* 10 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 66, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 11 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 68, column: 18, text: 'incarnation != 0' },
-  /* 12 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 69, column: 22, text: 'incarnation != 0' },
-  /* 13 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 70, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
-  /* 14 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 74, column: 22, text: 'not agreesOnList(it.settings)' },
-  /* 15 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 76, column: 14, text: 'peer not in unversioned', reason: 'it is known to make no statement' },
-  /* 16 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 77, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
-  /* 17 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 78, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
-  /* 18 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 79, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
-  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 80, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
-  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 87, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 21 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 98, column: 8, text: 'busy and not isBusy or not armed(restate)' },
-  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 5, text: 'isBusy := busy', field: 'isBusy' },
-  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 107, column: 5, text: 'stated := Some(own)', field: 'stated' },
-  /* 24 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 108, column: 5, text: 'owed := {}', field: 'owed' },
-  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 109, column: 5, text: 'polled := {}', field: 'polled' },
-  /* 26 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 110, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
-  /* 27 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 119, column: 8, text: 'not asked subset told' },
-  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 123, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
-  /* 29 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 124, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
-  /* 30 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 125, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
-  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 126, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
-  /* 32 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
-  /* 33 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
-  /* 34 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts)' },
-  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
-  /* 36 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
-  /* 37 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 38 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 39 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
-  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
-  /* 41 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
-  /* 42 */ { kind: 'assign', file, line: 63, column: 5, text: 'settings := given', field: 'settings' },
-  /* 43 */ { kind: 'assign', file, line: 64, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
-  /* 44 */ { kind: 'assign', file, line: 65, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
-  /* 45 */ { kind: 'if', file, line: 66, column: 8, text: 'config.storesInCluster' },
-  /* 46 */ { kind: 'assign', file, line: 66, column: 33, text: 'inCluster := restored', field: 'inCluster' },
-  /* 47 */ { kind: 'if', file, line: 67, column: 8, text: 'wasInUse' },
-  /* 48 */ { kind: 'if', file, line: 69, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
-  /* 49 */ { kind: 'if', file, line: 77, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
-  /* 50 */ { kind: 'assign', file, line: 78, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
-  /* 51 */ { kind: 'assign', file, line: 80, column: 5, text: 'settings := given', field: 'settings' },
-  /* 52 */ { kind: 'assign', file, line: 81, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 53 */ { kind: 'assign', file, line: 85, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
-  /* 54 */ { kind: 'when', file, line: 89, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
-  /* 55 */ { kind: 'assign', file, line: 90, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
-  /* 56 */ { kind: 'assign', file, line: 91, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 57 */ { kind: 'if', file, line: 107, column: 8, text: 'isDue and missing == {}' },
-  /* 58 */ { kind: 'if', file, line: 136, column: 8, text: 'isAgreed() and actsForSite' },
-  /* 59 */ { kind: 'when', file, line: 138, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
-  /* 60 */ { kind: 'assign', file, line: 139, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
-  /* 61 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 29, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 62 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 30, column: 5, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 63 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 35, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
-  /* 64 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 36, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
-  /* 65 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 40, column: 8, text: 'not isFresh' },
-  /* 66 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 41, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 67 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 42, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
-  /* 68 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 43, column: 10, text: 'not isKnown' },
-  /* 69 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 43, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
-  /* 70 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 44, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
-  /* 71 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 45, column: 7, text: 'statements[peer] := statement', field: 'statements' },
-  /* 72 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
-  /* 73 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 48, column: 8, text: 'asks' },
-  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 75 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 55, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 76 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
-  /* 77 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 92, column: 5, text: 'polled := keys(contacts) - unversioned', field: 'polled' },
-  /* 78 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 93, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 0 */ { kind: 'when', file, line: 133, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
+  /* 1 */ { kind: 'assign', file, line: 138, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
+  /* 2 */ { kind: 'assign', file, line: 139, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
+  /* 3 */ { kind: 'assign', file, line: 140, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 4 */ { kind: 'when', file, line: 145, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
+  /* 5 */ { kind: 'if', file, line: 146, column: 8, text: 'agreesOnList(settings)' },
+  /* 6 */ { kind: 'if', file, line: 168, column: 10, text: 'isLater or isChosen' },
+  /* 7 */ { kind: 'if', file, line: 170, column: 8, text: 'keys(settings.members) subset sharingFile()' },
+  /* 8 */ { kind: 'if', file, line: 177, column: 8, text: 'addresses != contacts' },
+  /* 9 */ { kind: 'assign', file, line: 180, column: 5, text: 'contacts := addresses', field: 'contacts' },
+  /* 10 */ { kind: 'assign', file, line: 181, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
+  /* 11 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 34, column: 40, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
+  /* 12 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 85, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 87, column: 18, text: 'incarnation != 0' },
+  /* 14 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 88, column: 22, text: 'incarnation != 0' },
+  /* 15 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 89, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
+  /* 16 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 93, column: 22, text: 'not agreesOnList(it.settings)' },
+  /* 17 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 94, column: 15, text: 'peer in unversioned' },
+  /* 18 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 95, column: 14, text: 'peer in unanswered', reason: 'it is known to make no statement' },
+  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 96, column: 9, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 100, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
+  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
+  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 102, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 103, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
+  /* 24 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 110, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 121, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 26 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 122, column: 5, text: 'unanswered := keys(contacts) - { self }', field: 'unanswered' },
+  /* 27 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 126, column: 8, text: 'busy != isBusy or not armed(restate)' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 129, column: 5, text: 'isBusy := busy', field: 'isBusy' },
+  /* 29 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 135, column: 5, text: 'stated := Some(own)', field: 'stated' },
+  /* 30 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 136, column: 5, text: 'owed := {}', field: 'owed' },
+  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 137, column: 5, text: 'polled := {}', field: 'polled' },
+  /* 32 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 138, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
+  /* 33 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 147, column: 8, text: 'not asked subset told' },
+  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 151, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
+  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 152, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
+  /* 36 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 153, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
+  /* 37 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 154, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
+  /* 38 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 155, column: 5, text: 'unanswered := unanswered & keys(contacts)', field: 'unanswered' },
+  /* 39 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 156, column: 5, text: 'unlistedBy := unlistedBy & keys(contacts)', field: 'unlistedBy' },
+  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 35, column: 5, text: 'agreement.promised := highest([before] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
+  /* 41 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 39, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
+  /* 42 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 40, column: 8, text: 'agreement.promised != before' },
+  /* 43 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 47, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot.members, facts)' },
+  /* 44 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 48, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
+  /* 45 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 50, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
+  /* 46 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 61, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 47 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 61, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 48 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 63, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
+  /* 49 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 64, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
+  /* 50 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 65, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
+  /* 51 */ { kind: 'assign', file, line: 77, column: 5, text: 'settings := given', field: 'settings' },
+  /* 52 */ { kind: 'assign', file, line: 78, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
+  /* 53 */ { kind: 'assign', file, line: 79, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
+  /* 54 */ { kind: 'if', file, line: 80, column: 8, text: 'config.storesInCluster' },
+  /* 55 */ { kind: 'assign', file, line: 80, column: 33, text: 'inCluster := restored', field: 'inCluster' },
+  /* 56 */ { kind: 'if', file, line: 81, column: 8, text: 'wasInUse' },
+  /* 57 */ { kind: 'assign', file, line: 82, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
+  /* 58 */ { kind: 'if', file, line: 84, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
+  /* 59 */ { kind: 'if', file, line: 92, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
+  /* 60 */ { kind: 'assign', file, line: 93, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
+  /* 61 */ { kind: 'assign', file, line: 95, column: 5, text: 'settings := given', field: 'settings' },
+  /* 62 */ { kind: 'assign', file, line: 96, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 63 */ { kind: 'assign', file, line: 100, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
+  /* 64 */ { kind: 'when', file, line: 104, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
+  /* 65 */ { kind: 'assign', file, line: 105, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
+  /* 66 */ { kind: 'assign', file, line: 106, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 67 */ { kind: 'if', file, line: 122, column: 8, text: 'isDue and missing == {}' },
+  /* 68 */ { kind: 'if', file, line: 151, column: 8, text: 'isAgreed() and actsForSite' },
+  /* 69 */ { kind: 'when', file, line: 153, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
+  /* 70 */ { kind: 'assign', file, line: 154, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
+  /* 71 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 37, column: 8, text: 'peer in keys(contacts)' },
+  /* 72 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 38, column: 7, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 73 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 40, column: 15, text: 'isAgreed()' },
+  /* 74 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 46, column: 10, text: 'peer in keys(contacts) - keys(statements)', reason: 'the sender is no member, or has listed this one since' },
+  /* 75 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 47, column: 5, text: 'unlistedBy := unlistedBy + { peer }', field: 'unlistedBy' },
+  /* 76 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 52, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
+  /* 77 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 53, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
+  /* 78 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 8, text: 'not isFresh' },
+  /* 79 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 58, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 80 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 59, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
+  /* 81 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 60, column: 10, text: 'echo == Some(challengeTo(peer))' },
+  /* 82 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 60, column: 44, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 83 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 61, column: 10, text: 'not isKnown' },
+  /* 84 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 62, column: 7, text: 'unlistedBy := unlistedBy - { peer }', field: 'unlistedBy' },
+  /* 85 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 63, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
+  /* 86 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 64, column: 7, text: 'statements[peer] := statement', field: 'statements' },
+  /* 87 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 65, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
+  /* 88 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 67, column: 8, text: 'asks' },
+  /* 89 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 67, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 90 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 74, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 91 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 76, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
+  /* 92 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 116, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
 ]
 
 const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
@@ -923,6 +1056,7 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
     { name: 'inCluster', shape: { kind: 'option', of: AgreementShape }, durable: false },
     { name: 'actsForSite', shape: { kind: 'bool' }, durable: false },
     { name: 'wasEdited', shape: { kind: 'bool' }, durable: false },
+    { name: 'hasInherited', shape: { kind: 'bool' }, durable: false },
     { name: 'stated', shape: { kind: 'option', of: StatementShape }, durable: false },
     { name: 'published', shape: { kind: 'option', of: ElectorateShape }, durable: false },
     { name: 'contacts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
@@ -932,6 +1066,8 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
     { name: 'sessions', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'echoes', shape: { kind: 'map', key: { kind: 'node' }, of: ChallengeShape }, durable: false },
     { name: 'unversioned', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unanswered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unlistedBy', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'owed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'polled', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'isBusy', shape: { kind: 'bool' }, durable: false },
@@ -945,7 +1081,7 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
 export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersState, {
   hears: MemberStarted | SettingsReloaded | AgreementStored | CandidacyChanged | Elected | ForceMembers | LeaseChecked,
   emits: CheckLease | ContactsChanged | MembersForced | ElectorateChanged,
-  messages: AskStatement | MemberStatement | MyIndex | Heartbeat,
+  messages: AskStatement | Unlisted | MemberStatement | MyIndex | Heartbeat,
 }> = {
   kind: 'machine',
   name: 'RegistryMembers',
@@ -955,7 +1091,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'restate', tag: true, fields: [] }],
-  receives: [AskStatementShape, MemberStatementShape, MyIndexShape, HeartbeatShape],
+  receives: [AskStatementShape, UnlistedShape, MemberStatementShape, MyIndexShape, HeartbeatShape],
   hears: [
     MemberStartedShape,
     SettingsReloadedShape,
@@ -965,7 +1101,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
     ForceMembersShape,
     LeaseCheckedShape,
   ],
-  sends: [MemberStatementShape, AskStatementShape],
+  sends: [MemberStatementShape, AskStatementShape, UnlistedShape],
   emits: [CheckLeaseShape, ContactsChangedShape, MembersForcedShape, ElectorateChangedShape],
   sites,
   rules,

@@ -39,8 +39,15 @@ export type AgreementStored = Rec & { readonly kind: 'AgreementStored'; readonly
  */
 export type ForceMembers = Rec & { readonly kind: 'ForceMembers' }
 
-/** The answer. The file is in force unless some of its sites are `missing`: they are not known to have it too. */
-export type MembersForced = Rec & { readonly kind: 'MembersForced'; readonly missing: SortedSet<NodeId> }
+/**
+ * The answer. The file is in force unless some of its sites are `missing`: they are not known to have it too. `wasDue` is false if
+ * there was nothing to change.
+ */
+export type MembersForced = Rec & {
+  readonly kind: 'MembersForced'
+  readonly missing: SortedSet<NodeId>
+  readonly wasDue: boolean
+}
 
 /** To the host: the members with which messages are exchanged, and their addresses. */
 export type ContactsChanged = Rec & { readonly kind: 'ContactsChanged'; readonly addresses: SortedMap<NodeId, string> }
@@ -65,7 +72,10 @@ export type KnownPeer = Rec & {
  */
 export type Basis = 'Shared' | 'OwnFile' | 'Doubtful'
 
-/** Only `candidates` may obtain a lease. Any of the `sites` may have one. */
+/**
+ * Only `candidates` may obtain a lease. Any of the `sites` may have one. While this member is blank, it must take the `unheard` members
+ * for those of a registry that has an owner.
+ */
 export type Electorate = Rec & {
   readonly version: number
   readonly voters: SortedSet<NodeId>
@@ -74,6 +84,7 @@ export type Electorate = Rec & {
   readonly basis: Basis
   readonly incarnation: number
   readonly peers: SortedMap<NodeId, KnownPeer>
+  readonly unheard: SortedSet<NodeId>
 }
 
 export type ElectorateChanged = Rec & { readonly kind: 'ElectorateChanged'; readonly electorate: Electorate }
@@ -86,6 +97,7 @@ export type LeaseFacts = Rec & {
   readonly blank: boolean
   readonly ownedTerm: number | null
   readonly version: number | null
+  readonly promisedTerm: number
 }
 
 /**
@@ -129,7 +141,10 @@ export const MembersForcedShape: RecordShape = {
   kind: 'record',
   name: 'MembersForced',
   tag: true,
-  fields: [{ name: 'missing', shape: { kind: 'set', of: { kind: 'node' } } }],
+  fields: [
+    { name: 'missing', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'wasDue', shape: { kind: 'bool' } },
+  ],
 }
 
 export const ContactsChangedShape: RecordShape = {
@@ -173,6 +188,7 @@ export const ElectorateShape: RecordShape = {
     { name: 'basis', shape: BasisShape },
     { name: 'incarnation', shape: { kind: 'int' } },
     { name: 'peers', shape: { kind: 'map', key: { kind: 'node' }, of: KnownPeerShape } },
+    { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
 }
 
@@ -192,6 +208,7 @@ export const LeaseFactsShape: RecordShape = {
     { name: 'blank', shape: { kind: 'bool' } },
     { name: 'ownedTerm', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'version', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'promisedTerm', shape: { kind: 'int' } },
   ],
 }
 

@@ -77,6 +77,8 @@ export const withoutSecond: SortedSet<NodeId> = setOf<NodeId>([1, 3])
 
 export const newcomers: SortedSet<NodeId> = setOf<NodeId>([2, 4, 5])
 
+export const rebuilt: SortedSet<NodeId> = setOf<NodeId>([1, 4, 5])
+
 export const otherArbitrator: SortedSet<NodeId> = setOf<NodeId>([1, 2, 5])
 
 export function listOf(members: SortedSet<NodeId>): SortedMap<NodeId, Seat> {
@@ -131,11 +133,11 @@ function react(name: string): Reaction<MemberHostWork> {
 
 function onStart(x: MemberHostWork): void {
   const { config, state } = x
-  state.starts = x.wrote(0, int(state.starts + 1, '37:15'))
+  state.starts = x.wrote(0, int(state.starts + 1, '38:15'))
   x.emit(MemberStarted$({
     kind: 'MemberStarted',
     settings: fromFile(x),
-    incarnation: int(1000 * state.starts, '40:20'),
+    incarnation: int(1000 * state.starts, '41:20'),
     restored: config.wipes
       ? Agreement$({ version: noVersion, members: emptyMap<NodeId, Seat>(), promised: null, accepted: null })
       : null,
@@ -181,9 +183,9 @@ const settings: Settings<MemberHostConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 37, column: 5, text: 'starts := starts + 1', field: 'starts' },
-  /* 1 */ { kind: 'when', file, line: 45, column: 10, text: 'self in members and members != file', reason: 'the member has that file, or would not start with it' },
-  /* 2 */ { kind: 'assign', file, line: 46, column: 5, text: 'file := members', field: 'file' },
+  /* 0 */ { kind: 'assign', file, line: 38, column: 5, text: 'starts := starts + 1', field: 'starts' },
+  /* 1 */ { kind: 'when', file, line: 46, column: 10, text: 'self in members and members != file', reason: 'the member has that file, or would not start with it' },
+  /* 2 */ { kind: 'assign', file, line: 47, column: 5, text: 'file := members', field: 'file' },
 ]
 
 const rules: Rules<MemberHostConfig, MemberHostState> = {

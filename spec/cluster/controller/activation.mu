@@ -11,6 +11,7 @@ use cluster/migration: Route
 use cluster/outcomes: Job
 use cluster/planner/replanning: maxRetriesAfterRefusal, replansAtRefusal
 use cluster/steps: withSuccessors
+use cluster/ticket-loss: dependencies, dependentsOfAll
 use cluster/versions: gateProtocol, rolesProtocol
 
 type RefusedAction = { node: Node, job: Job, refusal: Refusal }
@@ -50,6 +51,10 @@ part of Controller {
         min({ n for n, h in replica.cluster.hosts where replica.cluster.cib.nodes[h].name == given.target })
       _ => node
     }
+    if isActivation(job) and awaitsRenewal(job) {
+      if id is Some(step) { dropStep(step) }
+      return false
+    }
     let isGated = ringProtocol >= gateProtocol
     if (if isGated and isActivation(job) then refusalOf(gateView(), node, job, target) else None) is Some(refusal) {
       emit ActivationRefused(node, job: job, refusal: refusal)
@@ -63,6 +68,13 @@ part of Controller {
     return true
   }
 
+  /// The renewal or the end of the lease causes the next transition.
+  fn awaitsRenewal(job: Job): bool {
+    if doubtedTickets == {} { return false }
+    let cib = replica.cluster.cib
+    return job.name in dependentsOfAll(cib, [t for t in dependencies(cib) where t.ticket in doubtedTickets])
+  }
+
   /// Drops the step of an unfencing that the gate refuses.
   routine guardUnfencing(host: int, id: int) {
     let node = nodeAt(host)
@@ -71,12 +83,15 @@ part of Controller {
     dropRefused(id, RefusedAction(node: node, job: job, refusal: ActiveWhileIsolated))
   }
 
-  /// Removes a refused step and those that wait for it. The rest of the transition continues.
-  routine dropRefused(id: int, action: RefusedAction) {
-    refusals := append(refusals, action)
+  /// Removes a step and those that wait for it. The rest of the transition continues.
+  routine dropStep(id: int) {
     replaceSteps(
       steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }
     )
+  }
+  routine dropRefused(id: int, action: RefusedAction) {
+    refusals := append(refusals, action)
+    dropStep(id)
     arrange(replansAtRefusal(steps, retriesAfterRefusal))
   }
 

@@ -18,6 +18,8 @@ part of Controller {
   state {
     /// Replicated. The latest transient attributes from `AttributesChanged`.
     attributes: map<Node, map<text, AttributeValue>> = {}
+    /// Replicated. The granted tickets whose lease may have ended (see `cluster/leases`).
+    doubtedTickets: set<text> = {}
   }
 
   on ApplyRequest(order, from) in Acting {
@@ -52,9 +54,13 @@ part of Controller {
     abortTransition("an operator has reported a failure")
   }
 
-  on TicketsChanged(tickets, timed) {
+  on TicketsChanged(tickets, timed, doubted: unsure) {
     noteGrants(timed)
-    if tickets != replica.cluster.cib.tickets { abortTransition("the tickets have changed") }
+    let isRenewed = not doubtedTickets subset unsure
+    doubtedTickets := unsure
+    if tickets != replica.cluster.cib.tickets or isRenewed {
+      abortTransition("the tickets have changed")
+    }
     setTickets(tickets)
     if phase == Acting { afterEvent() }
   }

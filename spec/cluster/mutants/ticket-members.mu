@@ -5,8 +5,8 @@ use cluster/models/ticket-members: TicketMemberKnown, TicketsByHand
 
 /// Only the nodes that are present when the member appears learn of it.
 mutant MemberToldOnce of Leases on TicketMemberKnown {
-  change `mutesMembers := protocol < ticketMembersProtocol
-    reportMembers()` to `mutesMembers := protocol < ticketMembersProtocol`
+  change `leasesProtocol := protocol
+    reportMembers()` to `leasesProtocol := protocol`
   caught by knownToAll
 }
 

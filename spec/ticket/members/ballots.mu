@@ -31,15 +31,20 @@ part of RegistryMembers {
     { n for n in keys(agreement.members) where facts.promisee == Some(n) or n == self and facts.version != None }
 
   routine takePartInBallot(facts: LeaseFacts) {
-    agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])
+    let before = agreement.promised
+    agreement.promised := highest([before] + [it.agreement.promised for _, it in current(facts)])
     // A list that any member has accepted may have been chosen.
     let earlier = highest([it.agreement.accepted for _, it in current(facts)])
     propose(if earlier is Some(it) then Some(it.members) else wantedStep(facts))
     when agreement.promised is Some(ballot) else "no change is in progress"
+    if agreement.promised != before {
+      for peer in keys(statements) { renewChallenge(peer) }
+      callRoll()
+    }
     let isPrepared =
       isQuorum({ n for n, it in binding(facts) where it.promised == Some(ballot) })
         and (earlier ?? ballot).members == ballot.members
-    if (isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) {
+    if (isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot.members, facts) {
       agreement.accepted := Some(ballot)
     }
     if isQuorum(acceptorsOf(ballot, facts)) { adopt(agreement.version + 1, ballot.members) }
@@ -58,6 +63,13 @@ part of RegistryMembers {
     when before.members != members else "that list is being voted on"
     agreement.promised := Some(Ballot(number: before.number + 1, members: members))
     mayPropose := false
+  }
+
+  /// Whether a majority of a list can vote, and has answered since this member's promise and at the latest roll call. A list without
+  /// one could neither renew the lease nor be changed again.
+  fn hasMajority(next: MemberList, facts: LeaseFacts): bool {
+    let free = { n for n, it in statements + { self: statementWith(facts) } where it.settled }
+    return 2 * size(keys(next) & (free + unversioned) - unanswered) > size(next)
   }
 
   /// A site that has accepted its own removal has no lease. A blank member may have promised one to any other.

@@ -29,7 +29,7 @@ const tentativeVersion: int = 1
 const firstVersion: int = 2
 
 /// What a member says about itself. `stored`: its agreement would outlast it. `settled`: it has no lease from the majority of an earlier
-/// list. `ownedTerm`: it has a lease in this term.
+/// list, and no promise to a former owner. `ownedTerm`: it has a lease in this term.
 type Statement = { settings: MemberSettings, agreement: Agreement, stored: bool, settled: bool, ownedTerm: int? }
 
 fn sitesOf(members: MemberList): set<Node> = { n for n, seat in members where seat.role != Voting }
@@ -73,6 +73,10 @@ fn awaitedFor(own: Statement, statements: map<Node, Statement>): set<Node> =
         and it.stored
         and it.settled
     }
+
+/// The list with which a ticket begins, given the agreements of the member's other tickets.
+fn inheritedList(others: list<Agreement>): MemberList? =
+  first([it.members for it in others where it.version != noVersion])
 
 fn hasSameList(a: Agreement, b: Agreement): bool = a.version == b.version and a.members == b.members
 

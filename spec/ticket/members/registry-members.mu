@@ -10,6 +10,11 @@
 ///    nothing afterwards.
 /// 3. A member without a stored list takes that of any member that it hears. No member acknowledges a site with an earlier list.
 ///
+/// A step also needs fresh answers from a majority of the list that it creates, so that it never ends a working majority.
+///
+/// New members found a registry only if nothing shows that one exists. A member of an existing one answers them with `Unlisted`. If
+/// they cannot reach any, only `waitsForAll` keeps them from it.
+///
 /// Each member sends its whole `Statement` whenever that changes, and repeats it. A statement stays true of the past, so late and lost
 /// ones do no harm. In booth's protocol, and for manual tickets, members only compare their settings.
 ///
@@ -29,6 +34,8 @@ machine RegistryMembers {
     idleInterval: duration = 60s
     /// Whether the member floats, and keeps its agreement in its site's cluster.
     storesInCluster: bool = false
+    /// `--wait-for-all`: a site without state waits until all sites have answered it, however long that takes.
+    waitsForAll: bool = false
   }
   durable {
     agreement: Agreement = Agreement(version: noVersion, members: {})
@@ -40,6 +47,8 @@ machine RegistryMembers {
     actsForSite: bool = not config.storesInCluster
     /// The members of the file were changed while this member had no list.
     wasEdited: bool = false
+    /// A floating member has found a confirmed list in its cluster. It is blank at each start, but its site is not without state.
+    hasInherited: bool = false
     /// What the other members, `Ticket` and the host were last told.
     stated: Statement? = None
     published: Electorate? = None
@@ -55,9 +64,14 @@ machine RegistryMembers {
       settings: settings,
       agreement: inForce(),
       stored: not config.storesInCluster or inCluster == Some(agreement),
-      settled: facts.version ?? agreement.version == agreement.version,
+      settled: facts.version ?? agreement.version == agreement.version and not backsFormerOwner(facts),
       ownedTerm: facts.ownedTerm
     )
+
+  /// After a restart, a member keeps its promise for a whole lease. Until then, its vote is of no use to a later owner.
+  fn backsFormerOwner(facts: LeaseFacts): bool =
+    facts.promisee != None
+      and exists n, it in statements: Some(n) != facts.promisee and it.ownedTerm ?? -1 > facts.promisedTerm
 
   on MemberStarted(settings: given, incarnation, restored, wasInUse, sibling, isAdded) {
     settings := given
@@ -65,6 +79,7 @@ machine RegistryMembers {
     agreement := restored ?? agreement
     if config.storesInCluster { inCluster := restored }
     if wasInUse { found(firstVersion, settings.members) }
+    hasInherited := config.storesInCluster and agreement.version >= firstVersion
     if sibling is Some(members) {
       if isAdded and isAgreed() and agreement.members != members {
         adopt(tentativeVersion, members)
@@ -107,7 +122,7 @@ machine RegistryMembers {
     if isDue and missing == {} {
       adopt(max([agreement.version] + [it.agreement.version for _, it in statements]) + 2, settings.members)
     }
-    emit MembersForced(missing: if isDue then missing else {})
+    emit MembersForced(missing: if isDue then missing else {}, wasDue: isDue)
     review()
   }
 
@@ -156,17 +171,16 @@ machine RegistryMembers {
   }
 
   routine publish(facts: LeaseFacts) {
-    let addresses = { n: seat.address for n, seat in inForce().members + settings.members }
+    let proposed = if inForce().promised is Some(ballot) then ballot.members else {}
+    let addresses = { n: seat.address for n, seat in proposed + inForce().members + settings.members }
     let added = keys(addresses) - keys(contacts)
     if addresses != contacts { emit ContactsChanged(addresses) }
     // A member that has just been removed is told so.
     sendStatement(statementWith(facts), added)
     contacts := addresses
+    unanswered := unanswered + added - { self }
     forgetStrangers()
-    scheduleRepeat(
-      agreesOnList(settings)
-        and (facts.blank or isChanging() or keys(contacts) - keys(statements) - unversioned != { self })
-    )
+    scheduleRepeat(unanswered != {} or agreesOnList(settings) and (facts.blank or isChanging()))
   }
 
   fn electorateNow(): Electorate {
@@ -179,15 +193,27 @@ machine RegistryMembers {
       else ownersOf(members),
       basis: basis(),
       incarnation: ownProcess,
-      peers: { n: knownPeer(n, it) for n, it in statements }
+      peers: { n: knownPeer(n, it) for n, it in statements },
+      unheard: unheard()
     )
+  }
+
+  /// The members that keep a site without state waiting. The list in force may be that of a retired member, so the file counts too.
+  fn unheard(): set<Node> {
+    let sites = sitesOf(inForce().members) + sitesOf(settings.members)
+    let heard = { self } + unversioned + { n for n, it in statements where it.agreement.members == inForce().members }
+    return
+      if self not in sites then {}
+      else if config.waitsForAll and not hasInherited then unlistedBy + (sites - heard)
+      else unlistedBy
   }
 
   /// A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
   /// begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
   /// An edit, or a member with another file, shows that the members are changing, so such a registry may exist too.
   fn basis(): Basis =
-    if isAgreed() or sitesOf(settings.members) subset sharingFile() or unversioned != {} then Shared
+    if unlistedBy != {} and agreement.version < firstVersion then Doubtful
+    else if isAgreed() or sitesOf(settings.members) subset sharingFile() or unversioned != {} then Shared
     else if sitesOf(settings.members) meets keys(statements) - sharingFile() then Doubtful
     else if exists _, it in statements: not it.settings.registry then Shared
     else if size(settings.members) > 3 then Doubtful

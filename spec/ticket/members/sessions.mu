@@ -1,9 +1,12 @@
 /// The exchange of statements. A member believes a process of a peer only once that has echoed a challenge, and changes the challenge
 /// then. So every statement that it believes was sent after its own start, and a late message never brings back a dead process.
+///
+/// A statement stays true of the past, but does not show that its sender is still there. A member therefore calls the roll at each
+/// repeat of its statement, and keeps the peers that have yet to answer in `unanswered`.
 
 use ticket/messages: MyIndex, Heartbeat
 use ticket/members/lists: Statement, firstVersion, agreesOnList
-use ticket/members/messages: Challenge, AskStatement, MemberStatement
+use ticket/members/messages: Challenge, AskStatement, MemberStatement, Unlisted
 
 part of RegistryMembers {
   state {
@@ -16,6 +19,9 @@ part of RegistryMembers {
     echoes: map<Node, Challenge> = {}
     /// The peers that answer, but make no statement: boothd, or an earlier release.
     unversioned: set<Node> = {}
+    unanswered: set<Node> = {}
+    /// The peers that have answered with `Unlisted`, and have made no statement since.
+    unlistedBy: set<Node> = {}
     /// Within a step: the peers that wait for a statement, and those whose own is wanted.
     owed: set<Node> = {}
     polled: set<Node> = {}
@@ -25,10 +31,21 @@ part of RegistryMembers {
 
   fn challengeTo(peer: Node): Challenge = Challenge(incarnation: ownProcess, count: get(sessions, peer) ?? 0)
 
+  routine renewChallenge(peer: Node) { sessions[peer] := challengeTo(peer).count + 1 }
+
   on AskStatement from peer {
-    when peer in keys(contacts) else "the sender is no member"
-    owed := owed + { peer }
-    askPeer(peer)
+    if peer in keys(contacts) {
+      owed := owed + { peer }
+      askPeer(peer)
+    } else if isAgreed() {
+      send Unlisted to peer
+    }
+  }
+
+  on Unlisted from peer {
+    when peer in keys(contacts) - keys(statements) else "the sender is no member, or has listed this one since"
+    unlistedBy := unlistedBy + { peer }
+    review()
   }
 
   on MemberStatement(statement, challenge, echo, asks) from peer {
@@ -40,7 +57,9 @@ part of RegistryMembers {
     if not isFresh {
       polled := polled + { peer }
     } else if not isKnown or statement.agreement.version >= statements[peer].agreement.version {
-      if not isKnown { sessions[peer] := challengeTo(peer).count + 1 }
+      if echo == Some(challengeTo(peer)) { unanswered := unanswered - { peer } }
+      if not isKnown { renewChallenge(peer) }
+      unlistedBy := unlistedBy - { peer }
       processes[peer] := challenge.incarnation
       statements[peer] := statement
       unversioned := unversioned - { peer }
@@ -72,8 +91,12 @@ part of RegistryMembers {
         }
       }
       Some(it) where not agreesOnList(it.settings) => ignore "such a member names no incarnation"
+      _ where peer in unversioned => {
+        when peer in unanswered else "it is known to make no statement"
+        unanswered := unanswered - { peer }
+        review()
+      }
       _ => {
-        when peer not in unversioned else "it is known to make no statement"
         unversioned := unversioned + { peer }
         statements := statements - { peer }
         processes := processes - { peer }
@@ -89,13 +112,18 @@ part of RegistryMembers {
   }
 
   on restate {
-    polled := keys(contacts) - unversioned
+    callRoll()
     mayPropose := true
     review()
   }
 
+  routine callRoll() {
+    polled := keys(contacts)
+    unanswered := keys(contacts) - { self }
+  }
+
   routine scheduleRepeat(busy: bool) {
-    if busy and not isBusy or not armed(restate) {
+    if busy != isBusy or not armed(restate) {
       arm restate for if busy then config.busyInterval else config.idleInterval
     }
     isBusy := busy
@@ -124,5 +152,7 @@ part of RegistryMembers {
     processes := processes & keys(contacts)
     echoes := echoes & keys(contacts)
     unversioned := unversioned & keys(contacts)
+    unanswered := unanswered & keys(contacts)
+    unlistedBy := unlistedBy & keys(contacts)
   }
 }

@@ -18,8 +18,9 @@ signal SettingsReloaded(settings: MemberSettings)
 signal AgreementStored(agreement: Agreement)
 /// An operator asserts that the members which the file does not list are stopped, and that their sites run nothing.
 signal ForceMembers
-/// The answer. The file is in force unless some of its sites are `missing`: they are not known to have it too.
-signal MembersForced(missing: set<Node>)
+/// The answer. The file is in force unless some of its sites are `missing`: they are not known to have it too. `wasDue` is false if
+/// there was nothing to change.
+signal MembersForced(missing: set<Node>, wasDue: bool = true)
 /// To the host: the members with which messages are exchanged, and their addresses.
 signal ContactsChanged(addresses: map<Node, text>)
 /// The answer to a grant at a site that is not in the agreed list.
@@ -36,7 +37,8 @@ type KnownPeer = {
 }
 /// Why a list is believed. `Shared`: other members have it too. `OwnFile` and `Doubtful`: it is only this member's file.
 type Basis = Shared | OwnFile | Doubtful
-/// Only `candidates` may obtain a lease. Any of the `sites` may have one.
+/// Only `candidates` may obtain a lease. Any of the `sites` may have one. While this member is blank, it must take the `unheard` members
+/// for those of a registry that has an owner.
 type Electorate = {
   version: int,
   voters: set<Node>,
@@ -44,12 +46,19 @@ type Electorate = {
   candidates: set<Node>,
   basis: Basis,
   incarnation: int,
-  peers: map<Node, KnownPeer>
+  peers: map<Node, KnownPeer>,
+  unheard: set<Node> = {}
 }
 signal ElectorateChanged(electorate: Electorate)
 
 /// `version` is present while this site has a lease or may be stopping after one. It is that of the list whose majority gave it, or 0.
-type LeaseFacts = { promisee: Node? = None, blank: bool = false, ownedTerm: int? = None, version: int? = None }
+type LeaseFacts = {
+  promisee: Node? = None,
+  blank: bool = false,
+  ownedTerm: int? = None,
+  version: int? = None,
+  promisedTerm: int = 0
+}
 /// `Ticket` answers with `LeaseChecked` in the same step. It also emits that when a new list has confirmed its lease.
 signal CheckLease
 signal LeaseChecked(facts: LeaseFacts)

@@ -12,6 +12,7 @@ const five: set<Node> = { 1, 2, 3, 4, 5 }
 const withoutFirst: set<Node> = { 2, 3 }
 const withoutSecond: set<Node> = { 1, 3 }
 const newcomers: set<Node> = { 2, 4, 5 }
+const rebuilt: set<Node> = { 1, 4, 5 }
 const otherArbitrator: set<Node> = { 1, 2, 5 }
 
 fn listOf(members: set<Node>): MemberList =

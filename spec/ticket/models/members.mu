@@ -3,7 +3,8 @@
 
 use ticket/members/signals: Electorate, ElectorateChanged, LeaseFacts, CheckLease, LeaseChecked, ForceMembers
 use ticket/members/registry-members: RegistryMembers
-use ticket/models/member-host: MemberHost, EditFile, three, five, withoutFirst, withoutSecond, newcomers, listOf
+use ticket/models/member-host: MemberHost, EditFile, three, five, withoutFirst, withoutSecond, newcomers,
+  otherArbitrator, listOf
 
 /// From the environment: a site asks for a lease, or renews it.
 signal SeekLease
@@ -141,6 +142,24 @@ model MembersLeaseRaces of MemberRules {
   sometimes retired: 3.agreement.members == listOf(withoutFirst)
   sometimes leased: 1.leasedBy != None and 2.agreement.accepted != None
   expect holds, distinct 4_361
+}
+
+/// The arbitrator has died. Its successor makes its statement and dies too, before the second site has the new file.
+model SuccessorDies of MemberRules {
+  nodes old: 3
+  nodes new: 2 of BareMember { MemberHost { first: otherArbitrator } }
+  world {
+    operator SeekLease at { 1, 2 } <= 0
+    schedule {
+      crash 3
+      run EditFile(members: otherArbitrator) at 1
+      crash 5
+      run EditFile(members: otherArbitrator) at 2
+    }
+  }
+  always keepsMajority: forall n in old: not n.up or size(n.agreement.members) < 4
+  sometimes proposed: 1.agreement.promised != None
+  expect holds
 }
 
 /// Members are forced into a new list although the others still run.

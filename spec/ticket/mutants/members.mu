@@ -3,7 +3,7 @@
 use ticket/ticket: Ticket
 use ticket/members/registry-members: RegistryMembers
 use ticket/models/late-messages: LateAcrossRestart, LateAfterRevoke
-use ticket/models/members: MembersAdded, MembersDisputed, MembersLeaseRaces
+use ticket/models/members: MembersAdded, MembersDisputed, MembersLeaseRaces, SuccessorDies
 
 /// A late heartbeat or update lowers the stored term, from which a restart takes the term of the promise. A late release or revoke then
 /// ends that promise.
@@ -47,4 +47,10 @@ mutant BacksRetiredSite of RegistryMembers on MembersLeaseRaces {
 mutant IgnoresEarlierBallot of RegistryMembers on MembersDisputed {
   change `let earlier = highest([it.agreement.accepted for _, it in current(facts)])` to `let earlier = highest([])`
   caught by oneListPerVersion
+}
+
+/// A step counts the members that have made a statement at any time.
+mutant CountsOldStatements of RegistryMembers on SuccessorDies {
+  change `and hasMajority(ballot.members, facts)` to ``
+  caught by keepsMajority
 }

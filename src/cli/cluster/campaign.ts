@@ -6,7 +6,7 @@ import { mutatedSpec, shippedSpec, simulatedMutants } from '../../simulate/clust
 import type { Lineage } from '../../simulate/cluster/steering.ts'
 
 /** What determines the runs of a campaign, in a form that can be sent to a worker. */
-export interface CampaignData extends Pick<Campaign, 'setup' | 'steered' | 'duration' | 'proposals' | 'sought'> {
+export interface CampaignData extends Pick<Campaign, 'setup' | 'steered' | 'duration' | 'proposals'> {
   readonly mutant: string | undefined
 }
 

@@ -40,13 +40,6 @@ test.each([
   },
 )
 
-test('a known failure that does not exist is refused with the list', async () => {
-  expect(await muster(...command, '--known-failure', 'none')).toMatchObject({
-    status: 4,
-    stderr: expect.stringContaining('there are resumed-site, '),
-  })
-})
-
 test("the promotable clone of a user's CIB is promoted, although the CIB has no scores", async () => {
   const cib = path.join(mkdtempSync(path.join(tmpdir(), 'muster-')), 'cib.xml')
   const promotable = '<meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>'

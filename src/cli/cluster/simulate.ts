@@ -1,9 +1,8 @@
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import { shellWord } from '../../core/shell.ts'
-import { counterexampleLines, knownFailureLines, tallyText } from '../../report/cluster-simulation.ts'
+import { counterexampleLines, tallyText } from '../../report/cluster-simulation.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
 import { ConfigurationError } from '../../simulate/cluster/daemons.ts'
-import { knownFailures } from '../../simulate/cluster/known-failures.ts'
 import { runSchedule } from '../../simulate/cluster/run.ts'
 import type { Setup } from '../../simulate/cluster/setup.ts'
 import { type Campaign, drawTrial } from '../../simulate/cluster/simulate.ts'
@@ -20,7 +19,6 @@ interface SimulateOptions extends Partial<ClusterOptions> {
   readonly variant?: string
   readonly logs?: boolean
   readonly workers?: number
-  readonly knownFailure?: string
 }
 
 const longestDuration = 86_400
@@ -49,7 +47,6 @@ async function simulate(options: SimulateOptions): Promise<number> {
   const data: CampaignData = {
     steered,
     duration: 1000 * duration,
-    sought: soughtOf(options),
     setup: await setupOf(options),
     mutant: options.mutant,
     proposals: options.faultyScheduler,
@@ -61,7 +58,6 @@ async function simulate(options: SimulateOptions): Promise<number> {
   const command = [
     'muster simulate cluster',
     ...(options.faultyScheduler ? ['--faulty-scheduler'] : []),
-    ...(data.sought ? [`--known-failure ${data.sought}`] : []),
     ...flags.map(flag => `--${flag} ${shellWord(String(options[flag]))}`),
   ].join(' ')
   const lines = options.json
@@ -69,9 +65,7 @@ async function simulate(options: SimulateOptions): Promise<number> {
     : [
         ...(options.logs && (found || !interrupted) ? await logsOf(campaign, seed + result.runs - 1, found?.log) : []),
         tallyText(seed, result),
-        ...knownFailureLines(result),
-        ...(data.sought && !found ? [`${data.sought} has not done its harm in these runs: try more seeds`] : []),
-        ...(found ? counterexampleLines(found, command) : [result.known ? 'no other violation' : 'no violation']),
+        ...(found ? counterexampleLines(found, command) : ['no violation']),
         ...(interrupted && !found
           ? [
               `interrupted after ${result.runs} of ${runs} runs${steered ? '' : `: continue with --seed ${seed + result.runs}`}`,
@@ -95,12 +89,6 @@ function variantOf({ variant }: SimulateOptions): number[] | undefined {
   if (variant !== undefined && !/^\d{1,6}(\.\d{1,6}){0,99}$/.test(variant))
     throw new ConfigurationError('--variant must be up to 100 numbers with dots between them, such as 3.1.2')
   return variant?.split('.').map(Number)
-}
-
-function soughtOf({ knownFailure }: SimulateOptions): string | undefined {
-  const names = knownFailures.map(one => one.name)
-  if (knownFailure === undefined || names.includes(knownFailure)) return knownFailure
-  throw new ConfigurationError(`no known failure ${knownFailure}; there are ${names.join(', ')}`)
 }
 
 async function setupOf({ config, cib }: SimulateOptions): Promise<Setup | undefined> {

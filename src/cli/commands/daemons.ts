@@ -74,6 +74,7 @@ const runNode: Verb = daemon(
     ]),
   )
   .option('--registry', 'never two owners of a ticket, if all members use this option')
+  .option('--wait-for-all', 'with --registry: a site without state takes no ticket until all sites have answered')
   .option(
     '--floating',
     'with --registry: the member is a cluster resource, and its site keeps its tickets when it moves',

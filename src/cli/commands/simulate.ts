@@ -49,7 +49,6 @@ const cluster = new Verb(
   .option('--variant <numbers>', 'run this variant of the seed, as a steered search prints it')
   .option('--faulty-scheduler', 'also propose arbitrary starts and promotions, which the gate has to contain')
   .option('--logs', 'print the logs of the last run')
-  .option('--known-failure <name>', 'search until this known failure of Muster does harm, and print that schedule')
   .option('--mutant <name>', 'run with this named mutant of the shipped specs')
   .option(...json)
   .action(async options => setExitCode((await import('../cluster/simulate.ts')).run(options)))

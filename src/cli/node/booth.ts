@@ -5,6 +5,8 @@ import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { readBoothKey } from '../../formats/booth/key.ts'
 import { readKeyFile } from '../../os/trust.ts'
 import { controlPath } from '../../runtime/control/control.ts'
+import { openMetrics, readListen } from '../../runtime/control/metrics-server.ts'
+import type { Service } from '../../runtime/daemon/service.ts'
 import { realClock } from '../../runtime/host/clock.ts'
 import { setHeapPolicy } from '../../runtime/host/heap.ts'
 import { nodeBehind } from '../../runtime/pacemaker-tools/installation.ts'
@@ -13,7 +15,7 @@ import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
 import { memberMachines, ticketNodes } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
 import { introduction } from '../../runtime/tickets/introduction.ts'
-import { startMember } from '../../runtime/tickets/member.ts'
+import { type Member, startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../spec-loader/load.ts'
 import { exitCodeOf, localNodeOf, logger, untilExit } from '../shared/daemon.ts'
 import { loadBooth, resolveBooth } from '../shared/load-booth.ts'
@@ -21,6 +23,7 @@ import { protectFromLoad } from '../shared/real-time.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
 import type { NodeOptions } from './options.ts'
+import { stopTimes } from './stop-times.ts'
 
 const misuse = 4
 
@@ -39,13 +42,20 @@ export async function run(options: NodeOptions): Promise<number> {
   const machines = await generatedMachines(memberMachines)
   if (machines.size < memberMachines.length) return fail('there is no machine for tickets: npm run gen')
   const command = role === 'site' ? (options.cib ?? findCommand('crm_ticket')) : undefined
-  const { registry = false, floating = false } = options
+  const { registry = false, floating = false, waitForAll: waitsForAll = false } = options
   const { file, name = path.parse(file).name } = conf
   const cib =
     command === undefined ? undefined : findCib(command, { name, expiring: registry, clock: realClock, nodeBehind })
   if (floating && !(registry && cib)) return fail("--floating needs --registry, and a site's cluster")
+  if (waitsForAll && !registry) return fail('--wait-for-all needs --registry')
   const keeps = registry ? 'Registry' : 'Booth'
-  const mode = { keeps, reports: cib !== undefined, watches: cib?.().survey !== undefined, floating } as const
+  const mode = {
+    keeps,
+    reports: cib !== undefined,
+    watches: cib?.().survey !== undefined,
+    floating,
+    waitsForAll,
+  } as const
   const machineOf = (one: string): AnyMachine => machines.get(one) as AnyMachine
   try {
     // Refused settings are reported before any folder or socket is made.
@@ -81,7 +91,8 @@ export async function run(options: NodeOptions): Promise<number> {
       patience: ({ tickets }) => Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
       services: [
         boothServices(options, { self, key, command, folder }),
-        member => (cib ? [introduction(member, cib, path.resolve(control))] : []),
+        member => (cib ? [introduction(member, cib, path.resolve(control)), stopTimes(member, cib, folder)] : []),
+        member => metricsServer(member, options.metrics),
       ],
       revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),
       ...(tls && { tls }),
@@ -97,6 +108,21 @@ export async function run(options: NodeOptions): Promise<number> {
   } catch (error) {
     fail((error as Error).message)
     return exitCodeOf(error)
+  }
+}
+
+/** Earlier releases ignored `--metrics` at a member, so a wrong address does not keep it from starting. */
+async function metricsServer({ daemon }: Member, given: string | undefined): Promise<Service[]> {
+  if (given === undefined) return []
+  try {
+    const address = readListen(given)
+    if (!address) throw new Error(`expected [ADDRESS:]PORT such as 127.0.0.1:9665, found ${given}`)
+    const server = await openMetrics(address, daemon.metrics)
+    daemon.log('metrics', `metrics at ${server.url}`)
+    return [server]
+  } catch (error) {
+    daemon.log('metrics', `no metrics are served: --metrics: ${(error as Error).message}`, 'error')
+    return []
   }
 }
 

@@ -49,6 +49,7 @@ import { wireOf } from './wire.ts'
 const misuse = 4
 const boothFlags = [
   ['floating', '--floating'],
+  ['waitForAll', '--wait-for-all'],
   ['tls', '--tls'],
   ['tlsPort', '--tls-port'],
   ['replication', '--replication'],

@@ -30,6 +30,8 @@ export interface NodeOptions {
   readonly registry?: boolean
   /** For a booth.conf: the member is a resource of its site's cluster. */
   readonly floating?: boolean
+  /** For a booth.conf: a site without state waits until all sites have answered. */
+  readonly waitForAll?: boolean
   /** For a booth.conf: the folder with the member's certificates. */
   readonly tls?: string
   readonly tlsPort?: number

@@ -3,6 +3,7 @@ import { Refusal } from '../../runtime/control/control.ts'
 import type { SiteTicket } from '../../runtime/resources/tickets/by-hand.ts'
 import { grantWarning } from '../../runtime/resources/tickets/warnings.ts'
 import type { Answer, TicketStatus } from '../../runtime/tickets/ticket.ts'
+import { agrees, isInteractive } from '../shared/questions.ts'
 import type { Action, Ask, Outcome } from './action.ts'
 
 export const list: Action = {
@@ -57,6 +58,11 @@ async function byHand(ticket: string, actions: readonly string[], ask: Ask): Pro
   const known = await ask<(TicketStatus | SiteTicket)[]>({ do: 'ticket-list' })
   if (!known.some(one => one.ticket === ticket))
     throw new Error(`no member or constraint has the ticket ${ticket}; muster ticket list shows them`)
+  const fenced = known.flatMap(
+    one => (one.ticket === ticket && 'managedBy' in one && one.managedBy === 'hand' && one.wouldFence) || [],
+  )
+  if (actions.includes('revoke') && fenced.length > 0 && !(await acceptsFencing(ticket, fenced)))
+    return outcomeOf(ticket, { result: 'Refused', cause: 'nothing was done' })
   try {
     for (const action of actions) await ask({ do: 'resources-ticket-by-hand', ticket, action })
     return outcomeOf(ticket, { result: 'Success' })
@@ -64,6 +70,12 @@ async function byHand(ticket: string, actions: readonly string[], ask: Ask): Pro
     if (error instanceof Refusal) return outcomeOf(ticket, { result: 'Refused', cause: error.message })
     throw error
   }
+}
+
+async function acceptsFencing(ticket: string, nodes: readonly string[]): Promise<boolean> {
+  const harm = `this fences ${nodes.join(', ')}, because ${ticket} has loss-policy=fence. Without --force, the resources stop cleanly`
+  process.stderr.write(`warning: ${harm}\n`)
+  return !isInteractive() || agrees('Revoke it all the same?')
 }
 
 export const release: Action = {
@@ -95,9 +107,13 @@ const resultMessages: Readonly<Record<string, string>> = {
   Redirect: 'not done: the owner has changed or does not answer',
 }
 
+const unchangedMembers =
+  'nothing was changed: the members are already those of booth.conf. To replace lost ones, first edit it and restart this member'
+
 /** Renders a `Result` of the spec as a message. */
 export function outcomeOf(ticket: string, answer: Answer): Outcome {
-  const { result, owner, cause } = answer
+  const { result, owner, cause, unchanged } = answer
+  if (unchanged) return { answer, lines: [`${ticket}: ${unchangedMembers}`], done: true }
   const line = `${ticket}: ${resultMessages[result] ?? (cause ? 'refused' : result)}${owner ? `, ${owner}` : ''}${cause ? `: ${cause}` : ''}`
   return { answer, lines: [line], done: ['Success', 'Idle', 'Released'].includes(result) }
 }

@@ -9,6 +9,7 @@ import type { Log } from '../host/log.ts'
 import type { Failure } from '../protocol/errors.ts'
 import type { Request } from '../protocol/request.ts'
 import { witnessedClients } from './client-witness.ts'
+import { watchClock } from './clock-steps.ts'
 import { diskReports } from './disk-reports.ts'
 import { type RecorderOptions, recorders } from './recorders.ts'
 import { tryToReport } from './reporting.ts'
@@ -150,6 +151,7 @@ export async function startDaemon(
         origin: traces.origin(),
         disks,
         serve: serveOwn,
+        beforeInput: clockWatch.check,
         onHalt,
       }),
       remove: async () => {
@@ -206,6 +208,8 @@ export async function startDaemon(
       for (const one of services) one.gone?.(client)
     },
   })
+  const clockWatch = watchClock(system, hosts, log)
+  serve([clockWatch])
   try {
     const kill = () => void finish('killed')
     await assemble({

@@ -49,13 +49,14 @@ interface Surroundings {
   readonly origin: Origin
   readonly disks: DiskReports
   readonly serve: ServedHost['serve']
+  readonly beforeInput: () => void
   readonly onHalt: (why: Error) => void
 }
 
 /** Opens the store of one host of a daemon, and connects the host to it, to its traces and to its services. */
 export function openHost(node: Node, options: HostOptions, around: Surroundings): Omit<ServedHost, 'remove'> {
   const { folder = around.folder, send, multicast, saves: order, file } = options
-  const { recorder, origin, disks, onHalt } = around
+  const { recorder, origin, disks, beforeInput, onHalt } = around
   const { clock, files } = around.system
   const [{ stack }, { witness }] = [node, recorder]
   const store = openStore(folder, stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })
@@ -94,6 +95,7 @@ export function openHost(node: Node, options: HostOptions, around: Surroundings)
       ...(store.wasBlank && { blank: true }),
       ...(file && { file: recordedLines(file) }),
     },
+    beforeInput,
     onHalt,
     ...(state && { kept: state }),
   })

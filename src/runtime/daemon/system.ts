@@ -1,4 +1,5 @@
 import { readFileSync, readlinkSync } from 'node:fs'
+import { uptime } from 'node:os'
 import { ask, openControl } from '../control/control.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { type Files, realFiles } from '../host/files.ts'
@@ -12,6 +13,8 @@ import { openUdp, type Transport } from '../ring/udp.ts'
 /** A daemon's interface to the operating system. The cluster simulation replaces it. */
 export interface System {
   readonly clock: Clock
+  /** The milliseconds for which the machine has been suspended since its boot, give or take a constant. */
+  readonly suspended: () => number
   readonly files: Files
   /** The memory-backed folder of the daemon that has this state folder. */
   readonly memoryOf: (stateFolder: string) => RecordFolder
@@ -59,6 +62,8 @@ export const realRecording: RecordingSystem = { clock: ownClock, segmentFiles, c
 
 export const realSystem: System = {
   clock: realClock,
+  // The uptime is that of CLOCK_BOOTTIME.
+  suspended: () => uptime() * 1000 - realClock.now(),
   files: realFiles,
   memoryOf: stateFolder => recordFolder(memoryPathOf(stateFolder)),
   openUdp,

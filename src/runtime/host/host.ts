@@ -45,6 +45,8 @@ export interface Host {
   readonly left: (machine: number, timer: Named) => number | undefined
   /** Fires a timer early. Returns `false` if it is not armed. */
   readonly fire: (machine: string, timer: Named) => boolean
+  /** Counts time that the clock has missed. The timers that have run out meanwhile fire at once, in their order. */
+  readonly elapse: (ms: number) => void
   /** Changes fields of a machine's configuration from the next step on. Throws if the machine refuses the values. */
   readonly configure: (machine: string, fields: Readonly<Record<string, Value>>) => void
   /**
@@ -75,6 +77,8 @@ interface HostOptions {
   /** Set by a daemon, whose ports save in the background. It gets every error through `onHalt`, so that it can close its traces. */
   readonly saves?: SaveOrder
   readonly origin?: Origin | undefined
+  /** It may give the host other inputs, which then come first. */
+  readonly beforeInput?: () => void
   readonly onHalt: (why: Error) => void
   /** Called instead of a step if `await` defers the message. The caller must deliver it again later. */
   readonly onDeferred?: ((readsTimer: boolean) => void) | undefined
@@ -105,6 +109,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
 
   /** An input that arrives during a step, from a port that calls back synchronously, waits until the step ends. */
   function enqueue(input: QueuedInput): void {
+    if (!stepping) options.beforeInput?.()
     if (!running) return
     waiting.push(input)
     if (stepping) return
@@ -194,22 +199,32 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
   }
 
   function arm(machine: number, timer: Named, least: number, most: number): void {
-    const name = `${machine} ${key(timer)}`
-    disarm(name)
     const now = ports.now()
     // If the step has read a timer, the delay counts from that reading: see `stepTime`.
     const ms = (least < most ? ports.choose(least, most) : least) - (now - (readAt ?? now))
-    const running: RunningTimer = {
-      due: now + ms,
-      stop: ports.after(Math.max(0, ms), () => {
-        // The timer may have been cancelled or rearmed while this callback was queued.
-        if (timers.get(name) !== running) return
-        timers.delete(name)
-        // Leaving a phase can disarm a timer without a `cancel` effect, so the machine's state decides whether it is armed.
-        if (state[machine]?.armed.has(timer)) enqueue({ machine, input: { kind: 'timer', timer } })
-      }),
+    startTimer(machine, timer, now, ms)
+  }
+
+  function startTimer(machine: number, timer: Named, now: number, ms: number): RunningTimer {
+    const name = `${machine} ${key(timer)}`
+    disarm(name)
+    const expire = (): void => {
+      options.beforeInput?.()
+      // The timer may have been cancelled or rearmed while this callback was queued.
+      if (timers.get(name) !== running) return
+      disarm(name)
+      // Leaving a phase can disarm a timer without a `cancel` effect, so the machine's state decides whether it is armed.
+      if (state[machine]?.armed.has(timer)) enqueue({ machine, input: { kind: 'timer', timer } })
     }
+    const running: RunningTimer = { machine, timer, due: now + ms, expire, stop: ports.after(Math.max(0, ms), expire) }
     timers.set(name, running)
+    return running
+  }
+
+  function elapse(ms: number): void {
+    const now = ports.now()
+    const moved = [...timers.values()].map(({ machine, timer, due }) => startTimer(machine, timer, now, due - ms - now))
+    for (const { due, expire } of moved.sort((a, b) => a.due - b.due)) if (due <= now && !stepping) expire()
   }
 
   function disarm(name: string): void {
@@ -265,6 +280,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
       enqueue({ machine, input: { kind: 'timer', timer } })
       return true
     },
+    elapse,
     configure: (machine, fields) => {
       const input = encodeConfigure(node, machine, fields)
       const result = reconfigured(configured, input)
@@ -292,8 +308,11 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
 }
 
 interface RunningTimer {
+  readonly machine: number
+  readonly timer: Named
   /** The deadline on the clock of `Ports.now`. */
   readonly due: number
+  readonly expire: () => void
   readonly stop: () => void
 }
 

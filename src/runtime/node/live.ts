@@ -35,7 +35,6 @@ interface LiveOptions
 /** The services receive signals in this order, and shut down in the reverse order. */
 const services: readonly service.NodeService<LiveOptions>[] = [
   service.identity,
-  service.clock,
   service.saves,
   service.configuration,
   service.cfg,

@@ -32,7 +32,6 @@ import { nodeLists } from '../satellites/listing.ts'
 import type { ParentService } from '../satellites/parent-service.ts'
 import { steeringService } from '../satellites/steering.ts'
 import type { FamilyWatch } from './address-family.ts'
-import { clockSteps } from './clock-steps.ts'
 import { type NodeDescriber, nodelistOf } from './cluster-files.ts'
 import { decisionLog, memberLog } from './logs.ts'
 import { majorityNotes } from './majority-notes.ts'
@@ -135,8 +134,6 @@ export interface WatchdogOptions {
 
 export const watchdog: NodeService<WatchdogOptions> = ({ daemon, host }, { watchdog }) =>
   watchdog ? [watchdogService(watchdog, host, daemon.log)] : []
-
-export const clock: NodeService = ({ daemon }) => [clockSteps(daemon.system.clock, daemon.log)]
 
 export const addressFamily: NodeService = ({ family }) => (family ? [family] : [])
 

@@ -154,7 +154,7 @@ export function createRequests(
       const entries = { wanted: entryAfter(wanted), entry: cluster().cib.tickets.get(ticket) ?? null }
       return rec({ ...entries, until: until ?? null, ring: ring.seq, acting: phase === 'Acting', quorate })
     }
-    if (!isInEffect(situation(), ticketsDone.get(ticket) ?? null)) {
+    if (!isInEffect(situation(), ticketsDone.get(ticket) ?? null, controller().doubtedTickets.has(ticket))) {
       ticketsDone.delete(ticket)
       const { kind, ...fields } = wanted
       const result = await order(kind, fields)

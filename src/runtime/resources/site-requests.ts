@@ -27,7 +27,16 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
       // The nodes time the lease themselves.
       const grants = Object.fromEntries([...cluster.cib.tickets].map(([ticket]) => [ticket, null]))
       const synchronized = controller.phase === 'Acting' && same(controller.members, decided.members)
-      return { partition, synchronized, grants, properties: propertiesIn(configurationOf(cluster)?.document.root) }
+      const byHand = [...(machineState(node, state(), 'Leases')?.grants ?? [])].flatMap(([ticket, { leased }]) =>
+        leased ? [] : ticket,
+      )
+      return {
+        partition,
+        synchronized,
+        grants,
+        byHand,
+        properties: propertiesIn(configurationOf(cluster)?.document.root),
+      }
     },
   }
 }

@@ -28,6 +28,8 @@ export interface UdpOptions {
   readonly urgent?: boolean
   /** With it, the transport opens although the machine lacks its address, and waits for that. */
   readonly waiting?: Pick<Waiting, 'clock' | 'log'>
+  /** Gets each datagram from an unlisted address, before that is dropped. */
+  readonly stranger?: (bytes: Uint8Array, source: string, reply: (bytes: Uint8Array) => void) => void
   /** Is told what became of each datagram. */
   readonly watch?: (source: string, arrival: Arrival) => void
   /** Never called while `send` runs. */
@@ -95,7 +97,10 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
 
   function accept(bytes: Uint8Array, source: string): Arrival {
     const owner = end.owners.get(source)
-    if (owner === undefined && options.blockUnlisted) return 'unlisted address'
+    if (owner === undefined && options.blockUnlisted) {
+      options.stranger?.(bytes, source, answer => open && end.datagrams.send(answer, source, () => undefined))
+      return 'unlisted address'
+    }
     const opened = envelope ? envelope.open(bytes) : { bytes, from: owner }
     if (typeof opened === 'string') return opened
     const decoded = codec.decode(opened.bytes)

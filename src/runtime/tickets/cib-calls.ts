@@ -53,10 +53,17 @@ export function cibCalls(ticket: string, host: ServedHost, { cib, clock, log }: 
     return { until, expires: Math.floor((clock.wall() + until - clock.now()) / 1000) }
   }
 
-  async function write({ entry, owner, term, validFor, repeated, observe }: WriteCib): Promise<void> {
+  async function write({ entry, owner, term, validFor, repeated, observe, sparesHandGrant }: WriteCib): Promise<void> {
     // A cluster recognises a repeated write by its exact times.
     if (!repeated) lease = leaseOf(validFor)
-    const grant: Grant = { ...lease, state: states[entry], owner, term, awaited: observe }
+    const grant: Grant = {
+      ...lease,
+      state: states[entry],
+      owner,
+      term,
+      awaited: observe,
+      ...(sparesHandGrant && { sparesHandGrant }),
+    }
     let outcome: WriteOutcome = rec({ kind: 'WriteFailed' })
     let cause: string | undefined
     try {

@@ -12,6 +12,8 @@ export interface Grant {
   readonly until: number
   /** Whether the member waits for the resources to stop. */
   readonly awaited: boolean
+  /** A grant without a lease must stay, and the outcome is then `GrantedByHand`. */
+  readonly sparesHandGrant?: boolean
 }
 
 /** The status that a site's cluster reports. */
@@ -33,6 +35,8 @@ export interface Cib {
   /** boothd keeps the attributes of a site in the ticket's state, so either can take over from the other. */
   readonly attributes?: (ticket: string) => Promise<readonly (readonly [string, string])[]>
   readonly setAttribute?: (ticket: string, name: string, value: string | undefined) => Promise<void>
+  /** The text of the CIB's configuration. */
+  readonly configuration?: () => Promise<string>
   readonly survey?: () => Promise<Survey>
   /** Reads the node's shutdown record for this ticket, unless the node has started again since. */
   readonly shutdown?: (ticket: string) => Shutdown | null

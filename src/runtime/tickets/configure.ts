@@ -15,6 +15,7 @@ export interface Mode {
   /** That cluster reports its membership. */
   readonly watches: boolean
   readonly floating: boolean
+  readonly waitsForAll?: boolean
 }
 
 /** The machines of the stacks in `spec/ticket/stacks.mu`. */
@@ -58,7 +59,7 @@ export function ticketNode(
   conf: BoothConf,
   ticket: TicketConf,
   self: NodeId,
-  { keeps, reports, watches, floating }: Mode,
+  { keeps, reports, watches, floating, waitsForAll = false }: Mode,
 ): { readonly node: Node } | { readonly refused: readonly string[] } {
   const { expire, timeout, retries, acquireAfter, manual } = ticket
   const renewalFreq = renewalOf(ticket)
@@ -93,7 +94,12 @@ export function ticketNode(
     Forwarder: { timeout, retries: keeps === 'Registry' ? retries : 0 },
     TicketWriter: { enabled: reports, reads: !floating, leased: !manual, patience: expire },
     SiteSurvey: { manual, searches: manual && watches && !floating },
-    RegistryMembers: { busyInterval: timeout, storesInCluster: floating },
+    RegistryMembers: {
+      busyInterval: timeout,
+      idleInterval: Math.min(60_000, renewalFreq),
+      storesInCluster: floating,
+      waitsForAll,
+    },
   }
   const machines = Object.keys(configs).map(machineOf)
   const made = machines.map(machine => machine.configure(self, configs[machine.name] ?? {}, true))

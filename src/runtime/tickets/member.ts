@@ -12,6 +12,7 @@ import { type Assembly, type Daemon, type DaemonOptions, startDaemon } from '../
 import type { Service } from '../daemon/service.ts'
 import type { Failure } from '../protocol/errors.ts'
 import { ticketNodes } from './configure.ts'
+import { ticketMetrics } from './metrics.ts'
 import { type Network, type NetworkOptions, openNetwork } from './network.ts'
 import { planReload } from './reload.ts'
 import { type RequestOptions, ticketRequests } from './requests.ts'
@@ -33,6 +34,13 @@ export interface Member extends Pick<Network, 'traffic' | 'configuration'>, Pick
   readonly conf: () => BoothConf
 }
 
+/** Times are in milliseconds. `smallest` is the smallest safe value, or null if there is none. */
+export type ShortAcquireAfter = {
+  readonly ticket: string
+  readonly acquireAfter: number
+  readonly smallest: number | null
+}
+
 export interface MemberStatus {
   readonly node: NodeId
   readonly address: string
@@ -41,6 +49,10 @@ export interface MemberStatus {
   readonly tickets: readonly TicketStatus[]
   /** The settings that the last reload found changed, and could not apply. */
   readonly needsRestart?: readonly string[]
+  /** For a site of a registry: whether it has `--wait-for-all`. */
+  readonly waitForAll?: boolean
+  /** The tickets whose `acquire-after` does not cover the stop of their resources at this site. */
+  readonly shortAcquireAfter?: readonly ShortAcquireAfter[]
   /** With TLS: the other members. */
   readonly tls?: readonly { readonly address: string; readonly connected: boolean }[]
   /** The latest result for each ticket and site. */
@@ -104,7 +116,9 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
         uptime: Math.round(clock.now() - started),
         tickets: [...tickets.values()].map(one => one.status()),
         ...(needsRestart.length > 0 && { needsRestart }),
+        ...(options.registry && options.isSite && { waitForAll: options.mode.waitsForAll === true }),
       }),
+      metrics: () => ticketMetrics([...tickets.values()].map(one => one.status())),
       reload: () =>
         reload().catch(({ message }: Error) => {
           log('reloaded', `keeping the old members and tickets: ${message}`, 'warning')

@@ -7,7 +7,7 @@ import { type Datagram, noOne } from './wire.ts'
 // biome-ignore format: a table of constants
 const commands = {
   AskStatus: 'Stat', MyIndex: 'MIdx', RequestVote: 'RVot', VoteFor: 'VtFr', Heartbeat: 'HrtB', Update: 'UpdE',
-  Revoke: 'Revk', Ack: 'Ack.', Rejected: 'RJC!', Forward: 'Fwd?', Forwarded: 'Fwd!',
+  Revoke: 'Revk', Ack: 'Ack.', Rejected: 'RJC!', Forward: 'Fwd?', Forwarded: 'Fwd!', Unlisted: 'Unli',
 } as const
 const requests = { OfHeartbeat: 'HrtB', OfUpdate: 'UpdE', OfRevoke: 'Revk' } as const
 const reasons = { Admin: 'Admn', TicketLost: 'TLst', Reacquire: 'Racq', StepDown: 'Spdn' } as const
@@ -99,6 +99,8 @@ export function fromDatagram(
       const progress = keyOf(progresses, result)
       return command && progress ? rec({ kind: 'Forwarded', command, progress }) : { refused: 'it answers nothing' }
     }
+    case 'Unlisted':
+      return rec({ kind: 'Unlisted' })
     case 'AskStatus':
       return rec({ kind: result === compare ? 'AskStatement' : 'AskStatus' })
     case 'MyIndex': {

@@ -1,16 +1,17 @@
 import type { NodeId } from '../../core/machine.ts'
+import { rec } from '../../core/value.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { Assembly } from '../daemon/daemon.ts'
 import { transportService } from '../daemon/ring-services.ts'
-import type { Service } from '../daemon/service.ts'
-import { type Clock, every } from '../host/clock.ts'
+import type { Clock } from '../host/clock.ts'
 import { rateLimitedWarn, type Warn } from '../host/rate-limit.ts'
 import type { Codec } from '../ring/codec.ts'
 import type { Datagrams } from '../ring/datagrams.ts'
 import { createOutlet, endpoint } from '../ring/sockets.ts'
-import type { TlsSettings } from '../ring/tls/links.ts'
+import type { LinkOptions, TlsSettings } from '../ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../ring/udp.ts'
-import { type OfTicket, ticketCodec } from './codec.ts'
+import { type OfTicket, ofTicket, ticketCodec } from './codec.ts'
+import { answerStrangers } from './strangers.ts'
 import { causeOf, claimedSender, faultOf } from './wire.ts'
 
 export interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port'> {
@@ -65,15 +66,21 @@ export async function openNetwork(daemon: Assembly, options: NetworkOptions): Pr
   const [addresses, names] = [new Map<NodeId, string>(), new Map<NodeId, string>()]
   const traffic = new Map<NodeId, PeerTraffic>()
   const warn = rateLimitedWarn(text => daemon.log('dropped', text, 'warning'), clock)
-  const codec = ticketCodec({
-    ...conf,
-    members: addresses,
-    tickets: { has: name => conf.tickets.some(one => one.name === name) },
-    // TLS needs neither booth's MAC nor its timestamps, which depend on the system clock.
-    ...(key && !tls && { key }),
-    now: clock.wall,
-    steady: clock.now,
-  })
+  const codecFor = (members: Pick<ReadonlySet<NodeId>, 'has'>): Codec =>
+    ticketCodec({
+      ...conf,
+      members,
+      tickets: { has: name => conf.tickets.some(one => one.name === name) },
+      // TLS needs neither booth's MAC nor its timestamps, which depend on the system clock.
+      ...(key && !tls && { key }),
+      now: clock.wall,
+      steady: clock.now,
+    })
+  const strangers = answerStrangers(self, codecFor({ has: () => true }), clock, options.deliver)
+  /** A connection that is refused serves no ticket, so the refusal counts for all. */
+  function unlisted(by: NodeId): void {
+    for (const { name } of conf.tickets) options.deliver(by, ofTicket(name, rec({ kind: 'Unlisted' })))
+  }
 
   const wanted = (): Map<NodeId, string> =>
     new Map([
@@ -108,17 +115,21 @@ export async function openNetwork(daemon: Assembly, options: NetworkOptions): Pr
     port,
     addresses: new Map(addresses),
     blockUnlisted: true,
-    codec: countingCodec(codec, { addresses, traffic }, clock, warn),
+    codec: countingCodec(codecFor(addresses), { addresses, traffic }, clock, warn),
     deliver: (from, message) => options.deliver(from, message as OfTicket),
+    stranger: strangers.receive,
     watch: (source, arrival) => {
       if (arrival === 'unlisted address')
         warn(arrival, `dropped a message from ${source}, which is not a member in ${conf.file}`)
     },
   }
-  const opened = tls ? await overTls(udp, { ...tls, names }, daemon) : { transport: await daemon.system.openUdp(udp) }
+  const opened = tls
+    ? await overTls(udp, { ...tls, names, unlisted }, daemon)
+    : { transport: await daemon.system.openUdp(udp) }
   const { transport } = opened
-  daemon.serve([transportService(transport, daemon.log), clockSteps(daemon)])
+  daemon.serve([transportService(transport, daemon.log)])
   const send: Transport['send'] = (to, message) => {
+    if (strangers.answer(to, message)) return
     const peer = traffic.get(to)
     if (peer) peer.sent++
     transport.send(to, message)
@@ -141,7 +152,7 @@ export async function openNetwork(daemon: Assembly, options: NetworkOptions): Pr
 
 async function overTls(
   options: UdpOptions,
-  tls: TlsSettings,
+  tls: TlsSettings & Pick<LinkOptions, 'unlisted'>,
   daemon: Assembly,
 ): Promise<Pick<Network, 'transport' | 'configuration'>> {
   const { self } = options
@@ -214,24 +225,5 @@ function countingCodec(
       } else if (peer) peer.lastReceived = clock.wall()
       return decoded
     },
-  }
-}
-
-const stepMs = 5000
-
-/** Logs steps of the system clock, which explain refused certificates and timestamps, and odd expiry times in listings. */
-function clockSteps({ log, system: { clock } }: Assembly): Service {
-  let offset = clock.wall() - clock.now()
-  return {
-    close: every(clock, stepMs, () => {
-      const step = clock.wall() - clock.now() - offset
-      offset += step
-      if (Math.abs(step) > stepMs)
-        log(
-          'clock',
-          `the system clock stepped by ${Math.round(step / 1000)} s; leases use the monotonic clock`,
-          'warning',
-        )
-    }),
   }
 }

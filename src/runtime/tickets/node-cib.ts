@@ -8,6 +8,8 @@ import { witnessRequest } from './observed.ts'
 
 /** The answer to `resources-site`. Nodes of earlier releases leave out the optional fields. */
 type SiteAnswer = Omit<Survey, 'partition'> & {
+  /** The granted tickets that have no lease. */
+  readonly byHand?: readonly string[]
   readonly partition: {
     readonly members: readonly number[]
     readonly configured: readonly number[]
@@ -27,9 +29,19 @@ export function nodeCib(
   control: string = controlPath(folder),
 ): Cib {
   const { ask } = system
+
+  /** Rejects if the node may have missed a grant. */
+  async function isGrantedByHand(ticket: string): Promise<boolean> {
+    const { byHand, grants, synchronized, partition } = (await ask(control, { do: 'resources-site' })) as SiteAnswer
+    if (!byHand || Object.hasOwn(grants, ticket)) return byHand?.includes(ticket) === true
+    if (!synchronized || !partition.quorate) throw new Error('the node has no quorum, or is joining a ring')
+    return false
+  }
+
   return {
+    configuration: async () => ((await ask(control, { do: 'cib' }, timeoutMs)) as { readonly xml: string }).xml,
     survey: async () => {
-      const { partition, ...rest } = (await ask(control, { do: 'resources-site' })) as SiteAnswer
+      const { partition, byHand: _, ...rest } = (await ask(control, { do: 'resources-site' })) as SiteAnswer
       const { members, configured, quorate, fencing, needsQuorum = true, maintenance = false } = partition
       const nodes = { members: setOf(members), configured: setOf(configured) }
       return { ...rest, partition: rec({ ...nodes, quorate, fencing, needsQuorum, maintenance }) }
@@ -43,12 +55,13 @@ export function nodeCib(
       const request = { do: 'cib-attribute', section: 'crm_config', set: propertySet, name, value }
       return ask(control, request, timeoutMs)
     },
-    write: async (ticket, { state, until }) => {
+    write: async (ticket, { state, until, sparesHandGrant }) => {
       const lease =
         state === 'revoked' ? { granted: false } : { granted: true, ...(Number.isFinite(until) && { until }) }
       const request = { do: 'resources-ticket', ticket, ...lease, ...(state === 'standby' && { standby: true }) }
       witnessRequest(request)
       try {
+        if (sparesHandGrant && (await isGrantedByHand(ticket))) return rec({ kind: 'GrantedByHand' as const })
         const { stopped } = (await ask(control, request, timeoutMs)) as { readonly stopped?: boolean }
         return rec({ kind: 'NodeWrote' as const, stopped: stopped === true })
       } catch (error) {

@@ -63,10 +63,14 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
   return {
     ...commandCib(command, name),
     survey: async () => (await status()).surveyOf(await tool('cibadmin', '--query'), clock.wall(), inFile),
+    configuration: () =>
+      tool('cibadmin', '--query', '--xpath', '/cib/configuration').then(text => `<cib>${text}</cib>`),
     store: (property, value) =>
       tool('crm_attribute', '--type', 'crm_config', '--set-name', propertySet, '--name', property, '--update', value),
     write: async (ticket, grant) => {
       const before = await queryTicket(command, ticket)
+      if (grant.sparesHandGrant && before.granted === 'true' && before.expires === undefined)
+        return rec({ kind: 'GrantedByHand' as const })
       const flags = flagsOf(grant, before)
       if (grant.state !== 'revoked' && grant.until <= clock.now()) throw new Error('the lease has expired')
       if (expiring && grant.state !== 'revoked' && Number.isFinite(grant.until)) startExpiry(ticket, grant)

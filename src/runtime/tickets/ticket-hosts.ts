@@ -1,8 +1,9 @@
 import path from 'node:path'
+import { inheritedList } from '../../../gen/ticket/members/lists.ts'
 import type { MemberStarted } from '../../../gen/ticket/members/signals.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
-import { rec, same } from '../../core/value.ts'
+import { List, rec, same } from '../../core/value.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import type { Assembly, DaemonOptions, ServedHost } from '../daemon/daemon.ts'
@@ -74,27 +75,33 @@ export function ticketHosts(
         sibling: running ?? agreedList(),
         isAdded: running !== null,
       })
-    host.serve([
-      membersService(host, {
-        started,
-        contact: addresses => network.contact(name, addresses),
-        clock: daemon.system.clock,
-        log: (event, text, severity) => daemon.log(event, `${name}: ${text}`, severity),
-      }),
-    ])
+    const members = membersService(host, {
+      started,
+      contact: addresses => network.contact(name, addresses),
+      clock: daemon.system.clock,
+      intervalMs: ticket.timeout,
+      log: (event, text, severity) => daemon.log(event, `${name}: ${text}`, severity),
+    })
+    host.serve([members])
     const [floating, patience] = [mode.floating, options.patience(conf)]
     tickets.set(
       name,
-      serveTicket(ticket, host, daemon, { ...options, floating, patience, addresses: network.addresses, site }),
+      serveTicket(ticket, host, daemon, {
+        ...options,
+        floating,
+        patience,
+        addresses: network.addresses,
+        site,
+        members: members.current,
+      }),
     )
   }
 
-  /** The list of any ticket that has one. */
   function agreedList(): MemberStarted['sibling'] {
     const agreements = [...hosts].map(
       ([name, host]) => site?.inherited(name)?.agreement ?? viewOf(host).members.agreement,
     )
-    return agreements.find(one => one.version > 0)?.members ?? null
+    return inheritedList(new List(agreements))
   }
 
   function close(name: string): Promise<unknown> | undefined {

@@ -11,7 +11,7 @@ import { savedOn } from '../host/background-saves.ts'
 import type { Log } from '../host/log.ts'
 import type { Cib } from './cib.ts'
 import { absenceTexts, cibCalls } from './cib-calls.ts'
-import { type MembersStatus, membersStatus } from './members/status.ts'
+import type { MembersStatus } from './members/status.ts'
 import type { Site } from './site.ts'
 import { createTicketLog } from './ticket-log.ts'
 import { type TicketView, viewOf } from './view.ts'
@@ -70,7 +70,12 @@ export type TicketStatus = {
 }
 
 /** A `Result` or an `Obstacle` of the spec, or `Released`, `Releasing`, or `NotStored` or `NotSaved` with its `cause`. */
-export type Answer = { readonly result: string; readonly owner?: string; readonly cause?: string }
+export type Answer = {
+  readonly result: string
+  readonly owner?: string
+  readonly cause?: string
+  readonly unchanged?: true
+}
 
 export interface Ticket {
   readonly status: () => TicketStatus
@@ -97,7 +102,7 @@ export function serveTicket(
   { name: ticket, handler: command }: TicketConf,
   host: ServedHost,
   daemon: Assembly,
-  options: TicketOptions & { readonly site: Site | undefined },
+  options: TicketOptions & { readonly site: Site | undefined; readonly members: () => MembersStatus | null },
 ): Ticket {
   const { clock } = daemon.system
   const view = (): TicketView => viewOf(host)
@@ -107,7 +112,6 @@ export function serveTicket(
   const waiting = new Set<(answer?: Answer) => void>()
   let exit: (() => void) | undefined
   let running: AbortController | undefined
-  let mayExit = false
   // A host accepts no signal before its first step, which waits for the member's other services.
   let begin = (): void => undefined
   const ready = new Promise<void>(resolve => (begin = resolve))
@@ -141,10 +145,10 @@ export function serveTicket(
       answer({ result: result.kind, ...(result.kind === 'Redirect' && { owner: nameOf(result.owner) }) }),
     Declined: ({ obstacle }: Declined) => answer({ result: obstacle.kind, cause: ticketLog.obstacleText(obstacle) }),
     MembersUnsettled: () => answer({ result: 'MembersUnsettled' }),
-    MembersForced: ({ missing }: MembersForced) =>
+    MembersForced: ({ missing, wasDue }: MembersForced) =>
       answer(
         missing.size === 0
-          ? { result: 'Forced' }
+          ? { result: wasDue ? 'Forced' : 'Unchanged' }
           : { result: 'SitesMissing', cause: missing.items.map(nameOf).join(', ') },
       ),
     RevokeCompleted: () => answer({ result: 'Revoked' }),
@@ -152,7 +156,8 @@ export function serveTicket(
     SeveralOwners: ({ owners }: SeveralOwners) => ticketLog.severalOwners(owners.items),
     RunHandler: (signal: RunSignal) => void runHandler(signal),
     KillHandler: () => running?.abort(),
-    MayExit: () => (mayExit = true),
+    // `close` waits for the call in progress.
+    WritesDone: () => exit?.(),
   }
   host.serve([
     {
@@ -160,8 +165,6 @@ export function serveTicket(
       observe: step => {
         begin()
         tryToReport(log, () => ticketLog.observe(step))
-        // The last revocation has to reach the CIB, which `close` then waits for.
-        if (mayExit && !view().writer.pending) exit?.()
       },
       close: () => {
         begin()
@@ -235,7 +238,7 @@ export function serveTicket(
       bid: bid && { value: bid.value, failback: bid.failback },
       awaitedSites: unanswered.map(nameOf),
       nodeDown: phase === 'Leader' && writer.absence ? absenceTexts[writer.absence] : null,
-      members: membersStatus(current, host.node.self),
+      members: options.members(),
     }
   }
 
@@ -256,10 +259,11 @@ export function serveTicket(
     forceMembers: async () => {
       const given = await sendCommand(
         rec({ kind: 'ForceMembers' }),
-        ['Forced', 'SitesMissing'],
+        ['Forced', 'Unchanged', 'SitesMissing'],
         'More',
         options.patience,
       )
+      if (given.result === 'Unchanged') return { result: 'Success', unchanged: true }
       return given.result === 'Forced' ? stored() : given
     },
     setBid: bid => set(rec({ kind: 'SetBid', bid: bid ? rec({ ...bid }) : null })),

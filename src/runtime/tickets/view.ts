@@ -27,6 +27,8 @@ export interface TicketView {
   readonly lastOwned: number
   /** The sites whose answer a grant waits for. */
   readonly unanswered: readonly NodeId[]
+  /** The member may have forgotten a promise. */
+  readonly blank: boolean
   readonly candidacy: CandidacyState
   readonly writer: TicketWriterState
   readonly survey: SiteSurveyState
@@ -54,6 +56,7 @@ export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketVie
       releasing,
       lastOwned,
       unanswered: ticket.unanswered.items,
+      blank: members.settings.registry && !ticket.complete,
       owners: leader === null ? [] : [leader],
       phase,
       candidacy,
@@ -76,6 +79,7 @@ export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketVie
     releasing: false,
     lastOwned: -1,
     unanswered: [],
+    blank: false,
     owners: owners.items.toSorted((a, b) => Number(b === node.self) - Number(a === node.self)),
     phase: granted ? 'Leader' : owners.size > 0 ? 'Follower' : 'Init',
     candidacy,

@@ -1,5 +1,6 @@
 import { fallbackProtocol } from '../../../gen/cluster/versions.ts'
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
+import { renewalOf } from '../../formats/booth/tickets.ts'
 import { controllerAt, inMaintenance, isQuorate } from './daemon-state.ts'
 import { votersAt } from './registry-files.ts'
 import { isFencingFault } from './schedule.ts'
@@ -10,11 +11,13 @@ import { connected, isRunning, type Machine, memberOf, type RunningAgent, type S
  * `spec/cluster/properties.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
  * not always satisfy that assumption, so this records whether they did.
  */
-interface Assumptions {
+export interface Assumptions {
   /** To be called at each tick and at each fault. */
   readonly sample: () => void
   /** Whether the member could not renew its lease, and the site could not stop or fence this machine in the last `acquire-after`. */
   readonly excuses: (machine: Machine) => boolean
+  /** Whether all clocks of a machine of this site have stood still, and the site has had no time to learn of that and to stop. */
+  readonly isUnaware: (site: Site) => boolean
 }
 
 /** The time needed for a membership change, a fencing and a stop, with the timeouts of two-site setups. */
@@ -23,8 +26,10 @@ const clearingTime = 12_000
 export function watchAssumptions(world: World): Assumptions {
   const { booth } = world.setup
   const ticket = booth?.conf.tickets[0]
-  if (!booth || !ticket || booth.manual) return { sample: () => undefined, excuses: () => false }
+  if (!booth || !ticket || booth.manual)
+    return { sample: () => undefined, excuses: () => false, isUnaware: () => false }
   const { now } = world.clock
+  const [{ expire, timeout, acquireAfter }, renewal] = [ticket, renewalOf(ticket)]
   const records = world.machines.map(() => ({
     disruptedAt: 0,
     clearableAt: 0,
@@ -35,6 +40,8 @@ export function watchAssumptions(world: World): Assumptions {
   const recordOf = (machine: Machine) => records[machine.index] as (typeof records)[0]
   const leaseEnds = new Map<Site | undefined, number>()
   const handedOver = new Set<Machine>()
+  /** For a site whose clocks have stood still: the time missed so far, and when it will have asked the others or its lease ends. */
+  const frozen = new Map<Site, { missed: number; asksBy: number; readonly endsBy: number }>()
   const disrupt = ({ site }: Machine): void => {
     for (const one of site?.machines ?? []) recordOf(one).disruptedAt = now()
   }
@@ -51,6 +58,18 @@ export function watchAssumptions(world: World): Assumptions {
       .map(memberOf)
       .filter(one => one.site !== site && isRunning(one, 'booth') && connected(world, member, one))
     return isRunning(member, 'booth') && 2 * (answering.length + 1) > voters.length
+  }
+
+  function noteFreeze(site: Site): void {
+    const missed = site.machines.reduce((sum, one) => sum + one.stoodStill.wall, 0)
+    const [before, asksBy] = [frozen.get(site), now() + renewal + 2 * timeout]
+    if (missed > (before?.missed ?? 0)) frozen.set(site, { missed, asksBy, endsBy: now() + 1.02 * expire })
+    else if (before) Object.assign(before, { missed }, now() < before.asksBy && !canRenew(site) && { asksBy })
+  }
+  function isUnaware(site: Site): boolean {
+    noteFreeze(site)
+    const { asksBy = Number.NEGATIVE_INFINITY, endsBy = 0 } = frozen.get(site) ?? {}
+    return now() < Math.min(asksBy, endsBy) + acquireAfter
   }
 
   world.observers.push({
@@ -76,6 +95,7 @@ export function watchAssumptions(world: World): Assumptions {
   return {
     sample: () => {
       for (const site of world.sites) {
+        noteFreeze(site)
         const links = site.machines
           .flatMap(a => site.machines.map(b => isRunning(a, 'node') && connected(world, a, b)))
           .join()
@@ -88,7 +108,9 @@ export function watchAssumptions(world: World): Assumptions {
         }
       }
     },
+    isUnaware,
     excuses: machine => {
+      if (machine.site && isUnaware(machine.site)) return true
       const { renewalFailedAt, activatedAt, clearableAt } = recordOf(machine)
       // Nothing is excused until `acquire-after` has passed since the end of the lease, as measured by the fastest clock.
       if (now() < (leaseEnds.get(machine.site) ?? 0) + 0.98 * ticket.acquireAfter) return false

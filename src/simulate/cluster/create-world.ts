@@ -48,7 +48,6 @@ export function createWorld(
     satellites,
     faults: new Set(),
     pastFaults: new Map(),
-    known: [],
     observers: [],
     log: (source, text) => log?.(`${(clock.now() / 1000).toFixed(3).padStart(8)}s ${source}: ${text}`),
   }
@@ -83,7 +82,7 @@ export function createWorld(
       bootedAt: 0,
       busyAt: 0,
       resumedAt: -1,
-      stoodStill: { monotonic: 0, wall: 0 },
+      stoodStill: { monotonic: 0, wall: 0, suspended: 0 },
       lastPid: 1,
     }
     to.push(machine)

@@ -116,7 +116,9 @@ export function drawSetup(r: Random): Setup {
     ...(satellites && { satellites }),
     ...(changing && { spares }),
     ...(upgrades && { upgrades, olderProtocol: r.fork(41).between(oldestProtocol, protocolVersion - 1) }),
-    ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated, changes } }),
+    ...(conf && {
+      booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated, changes, waitsForAll: changes },
+    }),
   }
 }
 

@@ -15,13 +15,11 @@ import { isHarmless, type Kind } from './schedule.ts'
 import { connected, isRunning, type Machine, memberOf, type Process, type Site, violate, type World } from './world.ts'
 
 /** The first members of a ticket that was granted by hand, or an edit of their booth.conf. */
-export type TicketStep = 'first-member' | 'edit-members'
+type TicketStep = 'first-member' | 'edit-members'
 
 export interface HarmlessSteps {
   /** To be called at each tick and at each fault. */
   readonly sample: () => void
-  /** The step that has cost a site its ticket just now, if one has. */
-  readonly culprit: () => TicketStep | undefined
 }
 
 /** These commands say that they end or move a grant. */
@@ -35,13 +33,12 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
   watchReloads(world)
   const { booth } = world.setup
   const ticket = booth?.conf.tickets[0]
-  if (!booth || !ticket || booth.manual) return { sample: () => undefined, culprit: () => undefined }
+  if (!booth || !ticket || booth.manual) return { sample: () => undefined }
   const { now } = world.clock
   /** When each site last had a fault of its own, and last lacked what it needs to renew a lease. */
   const [disturbedAt, outvotedAt] = [new Map<Site, number>(), new Map<Site, number>()]
   const firstMembers = new Map<Site | undefined, number>()
   let [isByHand, releasedAt] = [false, Number.NEGATIVE_INFINITY]
-  let culprit: TicketStep | undefined
 
   function sample(): void {
     if (!isByHand && world.wantedBoothFile === undefined) return
@@ -64,10 +61,9 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
   function check({ machine }: Process, victim: Machine | undefined, property: string, harm: string): void {
     const holds = [...(booth?.dependents.keys() ?? [])].some(name => victim?.resources.has(name))
     if (!holds || clusterAt(machine)?.cib.tickets.has(ticket?.name ?? '') !== false) return
-    culprit = stepAt(machine.site as Site)
+    const culprit = stepAt(machine.site as Site)
     const step = culprit === 'first-member' ? 'the start of its first member' : 'an edit of booth.conf'
     if (culprit) violate(world, property, `${machine.name} ${harm}, because ${step} has cost its site the ticket`)
-    culprit = undefined
   }
 
   function execute(process: Process, { job: { name, task } }: Execute): void {
@@ -95,7 +91,7 @@ export function watchHarmlessSteps(world: World): HarmlessSteps {
       return kind === tags.QueryTopology ? signal => fence(process, (signal as { node?: NodeId }).node ?? 0) : undefined
     },
   })
-  return { sample, culprit: () => culprit }
+  return { sample }
 }
 
 function isDisturbed(world: World, { machines }: Site): boolean {

@@ -6,6 +6,7 @@ import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { nameIn } from '../../runtime/resources/cluster.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
+import type { Assumptions } from './assumptions.ts'
 import { clusterAt } from './daemon-state.ts'
 import type { Spec } from './daemons.ts'
 import { isIsolated } from './fabric.ts'
@@ -43,7 +44,7 @@ export interface Oracle {
 }
 
 /** `excuses`: whether the assumptions no longer require this machine to have stopped what depends on the ticket. */
-export function createOracle(world: World, spec: Spec, excuses: (machine: Machine) => boolean): Oracle {
+export function createOracle(world: World, spec: Spec, { excuses, isUnaware }: Assumptions): Oracle {
   const named = monitors.map(name => ({ name }))
   const [allSites, perSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
   const local = new Map(world.sites.map(site => [site, watchers(perSite, spec)]))
@@ -57,7 +58,6 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     watching?.sendSignal(rec(signal) as Named, at)
     const broken = watching?.broken()
     if (broken) violate(world, broken.property, `${text?.() ?? ''} (${broken.site})`)
-    // The run may continue after a known failure.
     watching?.clear()
   }
   function sendToSite({ site, nodeid, name }: Machine, signal: object): void {
@@ -87,7 +87,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     }
     checkOpposites(world, machine, resource, promoted)
     const holders = holdersOf(isShared(world, resource, promoted) ? world : site, resource, promoted)
-    for (const other of holders.filter(one => one.site !== site && excuses(one))) {
+    for (const other of holders.filter(one => one.site !== site && (excuses(one) || isUnaware(site)))) {
       excused++
       world.log(other.name, `[still has ${resource}: the faults exceed the assumptions]`)
       sendSignal(allSites, { kind: 'Deactivated', role }, other.index)

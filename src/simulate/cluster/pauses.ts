@@ -3,8 +3,11 @@
 import { whenRunning } from './system.ts'
 import type { Machine, Process, World } from './world.ts'
 
-/** With `suspend` the monotonic clock stands still, with `freeze` the wall clock does too, and with `stall` both run. */
-export const pauseModes = ['suspend', 'suspend', 'freeze', 'stall'] as const
+/**
+ * With `suspend` the monotonic clock stands still, with `freeze` the wall clock does too, and with `stall` both run.
+ * With `hidden`, the monotonic clock stands still although the kernel knows of no suspension.
+ */
+export const pauseModes = ['suspend', 'hidden', 'freeze', 'stall'] as const
 
 /** Sends SIGSTOP, and returns the function that sends SIGCONT. */
 export function stopProcess(world: World, process: Process | undefined): (() => void) | undefined {
@@ -26,10 +29,11 @@ export function pauseMachine(world: World, machine: Machine, mode: string | unde
   for (const process of machine.processes.values()) process.stopped ??= []
   return () => {
     if (machine.paused !== steps) return
-    const [{ monotonic, wall }, length] = [machine.stoodStill, clock.now() - began]
+    const [{ monotonic, wall, suspended }, length] = [machine.stoodStill, clock.now() - began]
     machine.stoodStill = {
       monotonic: monotonic + (mode === 'stall' ? 0 : length),
       wall: wall + (mode === 'freeze' ? length : 0),
+      suspended: suspended + (mode === 'suspend' ? length : 0),
     }
     machine.paused = undefined
     for (const step of steps) clock.at(clock.now(), step)

@@ -6,17 +6,7 @@ import { viewOf } from '../../runtime/tickets/view.ts'
 import type { Fault } from './schedule.ts'
 import { arbitrator, spareArbitrators } from './setup.ts'
 import { whenRunning } from './system.ts'
-import {
-  connected,
-  endProcess,
-  folders,
-  isRunning,
-  type Machine,
-  memberOf,
-  type Site,
-  violate,
-  type World,
-} from './world.ts'
+import { endProcess, folders, type Machine, memberOf, violate, type World } from './world.ts'
 
 /** The arbitrators of each booth.conf that an operator may install. The spare ones begin with `five`. */
 export const registryFiles: Readonly<Record<string, readonly string[]>> = {
@@ -94,16 +84,6 @@ export function editMembers(
     for (const one of world.observers) one.stateLost?.(host, 'booth')
   } else if (action === 'restart') endProcess(world, process)
   else if (process) whenRunning(process, () => void process.daemon?.reload())
-}
-
-/** Whether the site's member counts the votes of a list of which no majority answers. */
-export function isOutvoted(world: World, { machines }: Site, canVote: (member: Machine) => boolean): boolean {
-  const host = machines[0] as Machine
-  const { sites = [], arbitrators = [] } = membersAt(host) ?? {}
-  const answering = votersAt(world, host)
-    .map(memberOf)
-    .filter(one => isRunning(one, 'booth') && connected(world, memberOf(host), one) && canVote(one))
-  return 2 * answering.length <= sites.length + arbitrators.length
 }
 
 /** The hosts whose votes a member counts. */

@@ -13,7 +13,6 @@ import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { watchFencings } from './fencings.ts'
 import { watchHarmlessSteps } from './harmless-steps.ts'
 import { inject, whenDue } from './inject.ts'
-import { recogniseKnownFailures } from './known-failures.ts'
 import { runLifeCycle } from './life-cycle.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
@@ -45,8 +44,6 @@ export interface Trial {
   readonly predict?: Predict | undefined
   /** The daemons record their traces, as real ones do. That costs time, so most seeds leave it out. */
   readonly records?: boolean
-  /** The name of a known failure whose harm ends the run. */
-  readonly sought?: string | undefined
   /** Abandons the run, which is then rejected. */
   readonly signal?: AbortSignal | undefined
   /** Called before anything runs. */
@@ -56,10 +53,8 @@ export interface Trial {
 export interface Run {
   /** The faults whose scheduled time the run has reached. */
   readonly faults: readonly Fault[]
-  /** The violation that has ended the run, which may be a known one. */
+  /** The violation that has ended the run. */
   readonly violation: Violation | undefined
-  /** The violations by known failures. */
-  readonly known: readonly Violation[]
   readonly steps: number
   /** Simulated time in milliseconds. */
   readonly simulated: number
@@ -82,14 +77,14 @@ const transitions = new Memo(8)
 
 /** Injects the faults and awaits recovery. If faults without a duration remain, it repairs them and awaits recovery again. */
 export async function runSchedule(
-  { spec, setup, facts, seed, timing = seed, predict, records, sought, signal, observe }: Trial,
+  { spec, setup, facts, seed, timing = seed, predict, records, signal, observe }: Trial,
   faults: readonly Fault[],
   log?: (line: string) => void,
 ): Promise<Run> {
   const world = createWorld(setup, facts, timing, log)
   const { clock } = world
   const assumptions = watchAssumptions(world)
-  const oracle = createOracle(world, spec, assumptions.excuses)
+  const oracle = createOracle(world, spec, assumptions)
   const checkNotifications = watchNotifications(world)
   const contact = watchContact(world)
   const textChecks = watchTexts(world, () => world.sites.every(oracle.quorumsIntersect))
@@ -100,7 +95,6 @@ export async function runSchedule(
     watch(world)
   const [sampleAvailability, checkReplicas] = [watchAvailability(world), watchReplicas(world)]
   const harmlessSteps = watchHarmlessSteps(world)
-  recogniseKnownFailures(world, harmlessSteps, sought)
   if (records) recordDaemons(world)
   const convergence = watchConvergence(world, oracle, operator)
   const clients = runSatelliteClients(world, spec)
@@ -180,7 +174,6 @@ export async function runSchedule(
   return {
     faults: reached,
     violation: world.violation,
-    known: world.known,
     steps,
     simulated,
     excused: oracle.excused(),

@@ -49,7 +49,7 @@ export const memberKinds = ['edit-members', 'late-packets'] as const
 export const planKinds = ['plan-throws'] as const
 /** These kinds are drawn separately, for setups with `texts`. Their `amount` is the seed of the command's choices. */
 export const textKinds = ['apply', 'apply-and-die', 'hold'] as const
-/** A pause stops all processes of a machine. Its `action` says which clocks stand still: `suspend`, `freeze` or `stall`. */
+/** A pause stops all processes of a machine. Its `action` says which clocks stand still: see `pauseModes`. */
 export const speedKinds = ['pause', 'boot-slow'] as const
 /** The `action` of a `resource-edit` is that of `muster resource`, and the end of the fault undoes it. */
 export const dailyKinds = ['fence', 'fail', 'resource-edit', 'rollback'] as const

@@ -22,6 +22,8 @@ export interface Setup {
     readonly replicated: boolean
     /** There are spare arbitrators, and the schedule edits booth.conf. */
     readonly changes?: boolean
+    /** The members have `--wait-for-all`, without which the manual changes no members. */
+    readonly waitsForAll?: boolean
   }
   /** The satellites attach to the first site. */
   readonly satellites?: SatellitesSetup

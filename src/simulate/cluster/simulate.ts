@@ -15,7 +15,7 @@
  * 4. Their environment: `system`, `disk`, `thread-pool`, `recording`, `delays`, `pauses`,
  *    `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`.
  * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `rules`, `beliefs`, `marks`, `satellite-clients`, `wrong-clocks`,
- *    `parameters`, `replicas`, and `known-failures` for the violations that are expected.
+ *    `parameters`, `replicas`.
  * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`, `text-checks`, `fencings`, `availability`,
  *    `harmless-steps`.
  * 7. Recovery checks: `recovery`, `runnable`, `convergence`.
@@ -34,7 +34,6 @@ import { drawSetup } from './draw-setup.ts'
 import { withTexts } from './draw-texts.ts'
 import { withTrouble } from './draw-trouble.ts'
 import type { Predict } from './dry-runs.ts'
-import { knownFailures } from './known-failures.ts'
 import { type Run, runSchedule } from './run.ts'
 import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
@@ -62,8 +61,6 @@ export interface Campaign {
   readonly accepts?: (setup: Setup) => boolean
   /** Called before each seed. The campaign ends when it returns true. */
   readonly enough?: () => boolean
-  /** The name of a known failure that counts as a violation. */
-  readonly sought?: string | undefined
   /** Ends the campaign at once, with the runs that are complete. */
   readonly signal?: AbortSignal | undefined
   /** Makes a run in another process, which calls `runLineage`. It resolves to `undefined` after the `signal`. */
@@ -86,8 +83,6 @@ export interface Tally {
   dryRuns: number
   /** The number of branches and their combinations that a steered search has reached. */
   features?: number
-  /** By name, the known failures that runs have met. */
-  known?: Record<string, { runs: number; readonly first: Lineage }>
 }
 
 /** How many runs are chosen before the result of the first is known. Steering depends on it, so it is the same for any number of workers. */
@@ -106,12 +101,12 @@ export interface Counterexample {
 }
 
 export function drawTrial(
-  campaign: Pick<Campaign, 'spec' | 'predict' | 'setup' | 'duration' | 'proposals' | 'sought' | 'signal'>,
+  campaign: Pick<Campaign, 'spec' | 'predict' | 'setup' | 'duration' | 'proposals' | 'signal'>,
   seed: number,
   variant: readonly number[] = [],
 ): Scheduled {
   const r = random(seed)
-  const { spec, duration = 60_000, proposals, sought, signal } = campaign
+  const { spec, duration = 60_000, proposals, signal } = campaign
   const plain =
     campaign.setup ?? withTexts(r.fork(4), withTrouble(r.fork(3), withDefaults(r.fork(5), drawSetup(r.fork(1)))))
   // Older protocols have no gate, or one that forgets roles.
@@ -126,7 +121,6 @@ export function drawTrial(
     facts,
     seed,
     faults,
-    sought,
     signal,
     records: r.fork(6).chance(0.1),
   })
@@ -162,11 +156,11 @@ export async function simulateClusters(campaign: Campaign): Promise<Tally & { re
     const { lineage, skipped, result } = chosen.shift() as (typeof chosen)[number]
     const run = await unlessAborted(signal, result ?? runLineage(campaign, lineage))
     if (!run) break
-    count(tally, lineage, run)
+    count(tally, run)
     if (skipped > 0) tally.skipped = (tally.skipped ?? 0) + skipped
     steering?.learn(lineage, run)
     if (steering) tally.features = steering.features()
-    const violation = isFinding(run.violation, campaign.sought) ? run.violation : undefined
+    const { violation } = run
     campaign.progress?.(tally, violation)
     if (!violation) continue
     const { seed, variant } = lineage
@@ -176,23 +170,13 @@ export async function simulateClusters(campaign: Campaign): Promise<Tally & { re
   return tally
 }
 
-/** Whether a violation is new, or is the harm of the known failure that is `sought`. */
-export function isFinding(violation: Violation | undefined, sought?: string): boolean {
-  if (violation?.known === undefined) return violation !== undefined
-  return violation.known === sought && knownFailures.some(one => one.name === sought && one.harm === violation.property)
-}
-
-function count(tally: Tally, lineage: Lineage, run: Run): void {
+function count(tally: Tally, run: Run): void {
   tally.runs++
   tally.faults += run.faults.length
   tally.steps += run.steps
   tally.simulated += run.simulated
   tally.dryRuns += run.dryRuns
   tally.excused += Math.sign(run.excused)
-  for (const name of new Set(run.known.flatMap(one => one.known ?? []))) {
-    const { runs, first } = tally.known?.[name] ?? { runs: 0, first: lineage }
-    tally.known = { ...tally.known, [name]: { runs: runs + 1, first } }
-  }
 }
 
 async function unlessAborted<T>(signal: AbortSignal | undefined, work: Promise<T>): Promise<T | undefined> {
@@ -212,7 +196,7 @@ export async function counterexample(trial: Scheduled, failed: Run): Promise<Cou
     ...((await unlessAborted(trial.signal, runSchedule(trial, given))) ?? exhausted),
     given,
   })
-  const identity = ({ violation }: Run): string => `${violation?.property} ${violation?.known}`
+  const identity = ({ violation }: Run): string => String(violation?.property)
   const { given } = await shrink({ ...failed, given: trial.faults }, replay, identity)
   const log: string[] = []
   const { faults, violation } = await runSchedule({ ...trial, signal: undefined }, given, line => log.push(line))

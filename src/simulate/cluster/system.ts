@@ -34,6 +34,10 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
   }
   return {
     clock,
+    suspended: () => {
+      const { stoodStill, rate } = process.machine
+      return stoodStill.suspended * rate
+    },
     files: filesOf(world, process, clock),
     memoryOf: folder => memoryOf(process, folder),
     bootId: () => String(process.machine.bootedAt),
@@ -176,18 +180,23 @@ const frameCodec: Codec = {
   decode: bytes => ({ message: frameOf(bytes), from: undefined }),
 }
 
-/** Replaces TLS with datagrams of any size and with an authentic source. They can fail in more ways than connections can. */
+/**
+ * Replaces TLS with datagrams of any size and with an authentic source. They can fail in more ways than connections can.
+ * An empty one turns a stranger away.
+ */
 function linksOver(openUdp: System['openUdp']): OpenLinks {
-  return async ({ self, port, addresses, receive }) => {
+  return async ({ self, port, addresses, receive, unlisted }) => {
     const udp = await openUdp({
       self,
       port,
       addresses,
       codec: frameCodec,
       blockUnlisted: true,
+      stranger: (bytes, _, reply) => bytes.length > 0 && reply(Buffer.of()),
       deliver: (from, message) => {
         const { bytes } = message as Frame
-        receive(from, channels[bytes[0] as number] as Channel, bytes.subarray(1))
+        if (bytes.length === 0) unlisted?.(from)
+        else receive(from, channels[bytes[0] as number] as Channel, bytes.subarray(1))
       },
     })
     return {

@@ -54,7 +54,7 @@ test('a systemd unit does too', async () => {
 test('a refused plan is tried five more times, even if each has other steps', async () => {
   const otherSteps = { from: 'exists _, s in left: s.command != PseudoAction and taskOf(s) != taskNotify', to: 'true' }
   const observe = world => {
-    world.explain = () => ({ name: 'planted', endsRun: false })
+    world.continues = true
   }
   const { log } = await play({ ...migratingPair(await mutant('MigratesDevice', otherSteps)), observe }, [standby])
   expect(log.match(/a1: the gate has refused/g)).toHaveLength(6)

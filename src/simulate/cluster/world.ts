@@ -35,18 +35,14 @@ export interface World {
   readonly log: (source: string, text: string) => void
   /** The violation that has ended the run. */
   violation?: Violation
-  /** The violations by known failures, once for each property. */
-  readonly known: Violation[]
-  /** Names the known failure that explains a violation of this property now, if there is one. */
-  explain?: (property: string) => { readonly name: string; readonly endsRun: boolean } | undefined
+  /** For a test that looks at what follows a violation: it does not end the run. */
+  continues?: boolean
 }
 
 export interface Violation {
   readonly property: string
   readonly at: number
   readonly text: string
-  /** The entry of `knownFailures` that has caused it. */
-  readonly known?: string
 }
 
 export interface Site extends SiteSetup, CibFacts {
@@ -111,7 +107,7 @@ export interface Machine {
   /** Present while it is paused: the steps of its agents that wait for the end of that. */
   paused?: (() => void)[] | undefined
   /** The milliseconds that its clocks have missed in pauses since it booted. */
-  stoodStill: { readonly monotonic: number; readonly wall: number }
+  stoodStill: { readonly monotonic: number; readonly wall: number; readonly suspended: number }
   lastPid: number
   /** The resources that were in a failed state when it last lost power. */
   failedAtPowerOff?: readonly string[]
@@ -250,13 +246,7 @@ const gateProperties = ['once', 'oppositesApart', 'withQuorum', 'crash', 'livelo
 
 export function violate(world: World, property: string, text: string): void {
   if (world.violation || (world.setup.proposals && !gateProperties.includes(property))) return
-  const cause = world.explain?.(property)
-  const violation = { property, at: Math.round(world.clock.now()), text, ...(cause && { known: cause.name }) }
-  if (cause && !world.known.some(one => one.known === cause.name && one.property === property)) {
-    world.log('check', `${property} is violated by the known failure ${cause.name}: ${text}`)
-    world.known.push(violation)
-  }
-  if (cause?.endsRun !== false) world.violation = violation
+  if (!world.continues) world.violation = { property, at: Math.round(world.clock.now()), text }
 }
 
 /** Whether the daemon has started, and has neither ended nor been stopped by SIGSTOP or a pause. */
@@ -293,7 +283,7 @@ export function setPower(world: World, machine: Machine, on: boolean): void {
   if (on) machine.bootedAt = world.clock.now()
   else {
     machine.paused = undefined
-    machine.stoodStill = { monotonic: 0, wall: 0 }
+    machine.stoodStill = { monotonic: 0, wall: 0, suspended: 0 }
     for (const process of machine.processes.values()) endProcess(world, process)
     for (const agent of machine.agents) agent.kill()
     machine.resources.clear()

@@ -33,7 +33,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'SatellitesSteered', 'Attached', 'Detached', 'Synchronized', 'MemberCalled', 'MemberAnswered',
   ],
   'exits, reloads and changes of peers or keys': [
-    tags.ReadyToExit, 'MayExit', 'KillOrdered', 'ShutdownOrdered', 'ShutdownAnnounced', 'ShutdownEscalated', 'FencedAlive',
+    tags.ReadyToExit, 'MayExit', 'WritesDone', 'KillOrdered', 'ShutdownOrdered', 'ShutdownAnnounced', 'ShutdownEscalated', 'FencedAlive',
     'Incompatible', 'TurnedAway', 'RingExhausted', 'Departing', 'ReloadOrdered', 'KeyChangeOrdered', tags.PeersChanged,
     'ContactsChanged', 'Leave', 'Release', 'Linked', 'Unlinked',
   ],

@@ -147,12 +147,21 @@ export const RelistShape: RecordShape = {
 }
 
 const LeaseAsked$ = maker<LeaseAsked>('kind', 'site')
-const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version', 'promisedTerm')
 const LeaseChecked$ = maker<LeaseChecked>('kind', 'facts')
 const Relist$ = maker<Relist>('kind', 'voters', 'retiring', 'peersHaveIt')
 const CheckLease$ = maker<CheckLease>('kind')
 const KnownPeer$ = maker<KnownPeer>('incarnation', 'hasList', 'expire', 'acquireAfter', 'hasOtherUnit', 'ownedTerm')
-const Electorate$ = maker<Electorate>('version', 'voters', 'sites', 'candidates', 'basis', 'incarnation', 'peers')
+const Electorate$ = maker<Electorate>(
+  'version',
+  'voters',
+  'sites',
+  'candidates',
+  'basis',
+  'incarnation',
+  'peers',
+  'unheard',
+)
 const ElectorateChanged$ = maker<ElectorateChanged>('kind', 'electorate')
 
 /** Whether every majority of the one list meets every majority of the other. */
@@ -368,7 +377,7 @@ type AnyLeaseWork = Work<AnyLeaseConfig, AnyLeaseState>
 /** The state before `start`. */
 function freshOfAnyLease(): AnyLeaseState {
   return {
-    facts: LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null }),
+    facts: LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null, promisedTerm: 0 }),
     known: null,
     armed: emptySet(),
   }
@@ -584,6 +593,7 @@ function publish(x: AnyListWork): void {
       peers: mapOf<NodeId, KnownPeer>(
         without(state.listed.voters, setOf<NodeId>([self])).items.map(n => [n, peer] as const),
       ),
+      unheard: emptySet<NodeId>(),
     }),
   }))
 }

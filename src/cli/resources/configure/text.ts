@@ -4,7 +4,6 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { createInterface } from 'node:readline/promises'
 import { differenceOf } from '../../../formats/cib/crm/difference.ts'
 import { printObjects, type Secrets } from '../../../formats/cib/crm/print.ts'
 import { readObjects } from '../../../formats/cib/crm/read.ts'
@@ -21,6 +20,7 @@ import type { Edit } from '../../../policy/edits/tree.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import type { ResourcesStatus } from '../../../runtime/resources/status.ts'
 import type { Ask } from '../../shared/live.ts'
+import { agrees, isInteractive } from '../../shared/questions.ts'
 import { listedSatellites } from '../added-satellites.ts'
 import { codes, Misuse, revisedText } from '../change.ts'
 import { Agents } from './agents.ts'
@@ -151,16 +151,4 @@ function confirming({ allowDelete }: TextOptions): (losses: Losses) => Promise<v
     else if (!(await agrees(`Remove ${emptiedText(emptied)}?`)))
       throw new Refusal(`this would remove ${emptiedText(emptied)}. Nothing was changed`)
   }
-}
-
-const isInteractive = (): boolean => process.stdin.isTTY && process.stderr.isTTY
-
-/** Without a terminal, or at the end of its input, the answer is no. */
-async function agrees(question: string): Promise<boolean> {
-  if (!isInteractive() || process.stdin.readableEnded) return false
-  process.stderr.write(`${question} [y/N] `)
-  const lines = createInterface({ input: process.stdin })
-  const { value = '' } = await lines[Symbol.asyncIterator]().next()
-  lines.close()
-  return /^y(?:es)?$/i.test(value.trim())
 }

@@ -1,6 +1,6 @@
 import type { ControllerState } from '../../../../gen/cluster/controller.ts'
 import type { LeasesState } from '../../../../gen/cluster/leases.ts'
-import { dependencies } from '../../../../gen/cluster/ticket-loss.ts'
+import { dependencies, fencedAtLoss } from '../../../../gen/cluster/ticket-loss.ts'
 import { decideByHand, type HandAction } from '../../../../gen/cluster/ticket-requests.ts'
 import { unownedIn } from '../../../../gen/policy/constraints/unowned.ts'
 import { shellWord } from '../../../core/shell.ts'
@@ -25,6 +25,8 @@ export type SiteTicket = {
   readonly managedBy: 'hand' | 'member'
   /** The node has no quorum or is joining a ring, so the rest of the site may know better. */
   readonly uncertain: boolean
+  /** The nodes that a revocation without a clean stop would fence, if there are any. */
+  readonly wouldFence?: readonly string[]
 }
 
 const keptRevocation =
@@ -50,8 +52,12 @@ export function siteTickets({ controller, leases }: Site): SiteTicket[] {
     stopped: vacant.get(ticket) === true,
     managedBy: leases().managedTickets.has(ticket) || leases().grants.get(ticket)?.leased ? 'member' : 'hand',
     uncertain: phase !== 'Acting' || !cib.quorate,
+    ...wouldFence(fencedAtLoss(cib, ticket).items),
   }))
 }
+
+const wouldFence = (nodes: readonly string[]): Pick<SiteTicket, 'wouldFence'> =>
+  nodes.length > 0 ? { wouldFence: nodes } : {}
 
 /** Carries out the request `resources-ticket-by-hand`. */
 export async function changeByHand(

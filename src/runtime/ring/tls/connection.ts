@@ -9,11 +9,21 @@ export const maxMissedHeartbeats = 5
 /** Unsent bytes beyond which messages are dropped. */
 const maxBacklogBytes = largestMessage
 const protocol = 'muster-sites/1 '
+/** Takes the place of the greeting for a client whose valid certificate names no member. */
+const unlistedGreeting = 'muster-unlisted/1'
 const maxGreetingBytes = 64
 
 interface ConnectionEvents {
   readonly greeted: () => void
+  readonly unlisted: () => void
   readonly receive: (channel: Channel, bytes: Uint8Array) => void
+}
+
+/** Tells a client that it is no member, and closes the connection. The client's data is discarded, since unread data would reset it. */
+export function turnAway(socket: TLSSocket, patienceMs: number): void {
+  const timer = setTimeout(() => socket.destroy(), patienceMs)
+  socket.once('close', () => clearTimeout(timer))
+  socket.resume().end(frame(Buffer.from(unlistedGreeting)))
 }
 
 /** Frames to and from an authenticated member. The first names the protocol and the process; the others begin with a channel. */
@@ -58,7 +68,7 @@ export class Connection {
     this.socket.destroy(new Error(why))
   }
 
-  #onFrame(bytes: Buffer | 'too long', { greeted, receive }: ConnectionEvents): void {
+  #onFrame(bytes: Buffer | 'too long', { greeted, unlisted, receive }: ConnectionEvents): void {
     if (bytes === 'too long') this.drop('it sent a frame that is too long')
     else if (this.process !== undefined) {
       // A later release may have more channels.
@@ -67,6 +77,9 @@ export class Connection {
     } else if (bytes.toString().startsWith(protocol)) {
       this.process = bytes.toString().slice(protocol.length)
       greeted()
+    } else if (bytes.toString() === unlistedGreeting) {
+      unlisted()
+      this.drop('its booth.conf does not list this member')
     } else this.drop(`it does not speak ${protocol.trim()}`)
   }
 }

@@ -24,6 +24,8 @@ export interface LinkOptions extends TlsSettings {
   readonly addresses: ReadonlyMap<NodeId, string>
   /** `from` is authenticated. */
   readonly receive: (from: NodeId, channel: Channel, bytes: Uint8Array) => void
+  /** That member has refused this one, whose certificate is valid, because its file does not list it. */
+  readonly unlisted?: (by: NodeId) => void
   readonly log: (text: string, severity?: Severity) => void
 }
 

@@ -5,7 +5,7 @@ import { connect, createServer, type Server, type TLSSocket } from 'node:tls'
 import type { NodeId } from '../../../core/machine.ts'
 import { awaitWithTimeout, type Clock, every } from '../../host/clock.ts'
 import { rateLimitedWarn, type Warn } from '../../host/rate-limit.ts'
-import { Connection, maxMissedHeartbeats } from './connection.ts'
+import { Connection, maxMissedHeartbeats, turnAway } from './connection.ts'
 import { authenticate, type Credentials, readCredentials, validityError } from './credentials.ts'
 import type { Channel, LinkOptions, Links } from './links.ts'
 
@@ -180,13 +180,14 @@ class Mesh implements Links {
     })
   }
 
-  /** Nothing is read from a socket, or written to it, before this has checked its certificate. */
+  /** Nothing is taken from a socket, or written to it, before this has checked its certificate. */
   #admit(socket: TLSSocket, dialled?: NodeId): Connection | undefined {
     let cause = 'it closed the connection'
     socket.on('error', error => (cause = causeOf(error)))
     const refuse = (code: string, why: string): undefined => {
       this.#warn(`${code} ${dialled}`, `refused ${socket.remoteAddress ?? 'a client'}: ${why}`)
-      socket.destroy()
+      if (code === 'names' && dialled === undefined) turnAway(socket, this.#options.beat)
+      else socket.destroy()
     }
     const member = authenticate(socket, this.#options, this.#clock.wall())
     if (typeof member === 'object') return refuse(member.code, member.why)
@@ -199,6 +200,7 @@ class Mesh implements Links {
     socket.once('close', () => this.#lost(connection, cause))
     connection.start(this.#process, {
       greeted: () => this.#greeted(member),
+      unlisted: () => this.#options.unlisted?.(member),
       receive: (channel, bytes) => this.#options.addresses.has(member) && this.#options.receive(member, channel, bytes),
     })
     return connection

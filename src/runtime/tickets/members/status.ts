@@ -33,6 +33,12 @@ export type MembersStatus = {
   readonly differences: readonly Difference[]
   /** The members that run boothd or an earlier release, and so compare nothing. */
   readonly unchecked: readonly string[]
+  /** The members whose votes count, and that do not answer. */
+  readonly silent: readonly string[]
+  /** Whether the others are a majority. A manual ticket needs none. */
+  readonly majority: boolean
+  /** What keeps the ticket from having an owner, or has cost it redundancy, each with its remedy. */
+  readonly warnings: readonly string[]
 }
 
 const settings: Readonly<Record<Setting, readonly [name: string, value?: (of: Statement) => string]>> = {
@@ -46,7 +52,7 @@ const settings: Readonly<Record<Setting, readonly [name: string, value?: (of: St
   TimeUnit: ['the unit of times', of => (of.settings.fractions ? 'milliseconds' : 'whole seconds')],
 }
 
-export function membersStatus(view: TicketView, self: NodeId): MembersStatus | null {
+export function membersStatus(view: TicketView, self: NodeId, unheard: readonly NodeId[] = []): MembersStatus | null {
   const { stated: own, statements, unversioned, contacts } = view.members
   if (!own) return null
   const nameOf = (id: NodeId): string => contacts.get(id) ?? String(id)
@@ -56,15 +62,53 @@ export function membersStatus(view: TicketView, self: NodeId): MembersStatus | n
       const values = value ? ` (there: ${value(theirs)}; here: ${value(own)})` : ''
       return { member, setting, text: `${member} differs in ${setting}${values}` }
     })
+  const voters = own.agreement.members
+  const silent = unheard
+    .filter(id => voters.has(id) && !view.members.unlistedBy.has(id))
+    .map(nameOf)
+    .sort()
+  const majority = view.manual || 2 * (voters.size - silent.length) > voters.size
   return {
-    ...addressesIn(own.agreement.members),
+    ...addressesIn(voters),
     agreed: own.agreement.version > 0,
     pending: same(own.agreement.members, own.settings.members)
       ? whyUnfounded(view, self, own, nameOf)
       : whyPending(view, self, own, nameOf),
     differences: [...statements].flatMap(differing),
     unchecked: agreesOnList(own.settings) ? unversioned.items.map(nameOf) : [],
+    silent,
+    majority,
+    warnings: [
+      ...silent.map(one => `${one} does not answer. Start its member, repair the network, or replace it in booth.conf`),
+      ...(majority ? [] : [minorityText(own, silent.length)]),
+      ...foundingWarnings(view, nameOf),
+    ],
   }
+}
+
+function minorityText({ agreement: { members }, settings }: Statement, silent: number): string {
+  const last = agreesOnList(settings) ? 'and run muster ticket force-members' : 'one at a time'
+  return (
+    `no majority: ${silent} of ${members.size} members do not answer, so no owner can be elected or renew its lease here. ` +
+    `If they are lost for good and their sites run nothing, replace them in booth.conf, restart the members with it, ${last}`
+  )
+}
+
+function foundingWarnings({ members, blank }: TicketView, nameOf: (id: NodeId) => string): string[] {
+  const { unlistedBy, published } = members
+  const awaited = blank ? (published?.unheard.items ?? []).filter(id => !unlistedBy.has(id)).map(nameOf) : []
+  return [
+    ...unlistedBy.items.map(
+      id =>
+        `${nameOf(id)} belongs to a registry that does not list this member. Add this member to booth.conf there, and reload`,
+    ),
+    ...(awaited.length === 0
+      ? []
+      : [
+          `this site has no state, so it waits for an answer from ${awaited.sort().join(' and ')}. ` +
+            'If you have made sure that no site runs the service, use muster ticket grant --immediate',
+        ]),
+  ]
 }
 
 export function listText({ sites, arbitrators }: Pick<MembersStatus, 'sites' | 'arbitrators'>): string {
@@ -86,7 +130,7 @@ function whyUnfounded(
   own: Statement,
   nameOf: (id: NodeId) => string,
 ): string | null {
-  if (members.published?.basis !== 'Doubtful') return null
+  if (members.published?.basis !== 'Doubtful' || members.unlistedBy.size > 0) return null
   const lacksFile = (id: NodeId): boolean =>
     id !== self && !same(members.statements.get(id)?.settings.members ?? null, own.settings.members)
   const sites = sitesOf(own.settings.members).items.filter(lacksFile).map(nameOf).sort()
@@ -110,7 +154,7 @@ function whyPending(view: TicketView, self: NodeId, own: Statement, nameOf: (id:
     if (!agreesOnList(theirs.settings)) return 'needs --registry and the same mode'
     if (!hasSameList(own.agreement, theirs.agreement)) return 'has not confirmed the last step'
     return theirs.stored
-      ? 'has to renew its lease, or stop its resources'
+      ? 'has to renew its lease, stop its resources, or wait out a promise to a former owner'
       : 'has not stored the last step in its cluster'
   }
   const causes = awaitedFor(own, all).items.map(id => `${nameOf(id)} ${causeAt(id)}`)

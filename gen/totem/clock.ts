@@ -1,0 +1,14 @@
+// Written by `npm run gen` from spec/totem/clock.mu. Do not edit.
+
+import type { RecordShape } from '../../src/core/shape.ts'
+import type { Rec } from '../../src/core/value.ts'
+
+/** What a daemon tells its machines about the clocks of its computer. */
+
+/**
+ * The wall clock has jumped ahead of the clock that times the timers. Either it was corrected, or the computer was paused while its other
+ * clocks stood still, and then every timer is late by the length of that pause. A suspension is no such step: the host counts it.
+ */
+export type ClockStepped = Rec & { readonly kind: 'ClockStepped' }
+
+export const ClockSteppedShape: RecordShape = { kind: 'record', name: 'ClockStepped', tag: true, fields: [] }

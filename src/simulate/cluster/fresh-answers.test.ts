@@ -1,0 +1,141 @@
+import { expect, test } from 'vitest'
+import { runSchedule } from './run.ts'
+import { drawTrial } from './simulate.ts'
+import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
+import { keptTrial } from './testing/kept-run.ts'
+import { pair } from './testing/pair.ts'
+
+const spec = await shippedSpec()
+const mutants = await simulatedMutants()
+
+/** These faults need clocks or a cluster, so the simulation catches their mutants, and no model does. */
+function mutant(machine, from, to) {
+  const like = mutants.find(one => one.machine.name === machine)
+  return mutatedSpec({ ...like, decl: { ...like.decl, changes: [{ from, to }] } })
+}
+
+async function play(trial, faults = trial.faults) {
+  const lines = []
+  const { violation } = await runSchedule(trial, faults, line => lines.push(line))
+  return { property: violation?.property, log: lines.join('\n') }
+}
+
+const withBooth = (trial, more) => ({ ...trial, setup: { ...trial.setup, booth: { ...trial.setup.booth, ...more } } })
+const grant = { at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }
+const rebuilt = [
+  grant,
+  { at: 20_000, kind: 'edit-members', on: ['b1'], subject: 'rebuilt', action: 'restart', ms: 0 },
+  { at: 20_000, kind: 'state-lost', unit: 'booth', on: ['arbitrator2'], ms: 500 },
+  { at: 20_000, kind: 'edit-members', on: ['arbitrator2'], subject: 'rebuilt', action: 'restart', ms: 0 },
+  { at: 25_000, kind: 'bid', on: ['b1'], subject: 'shop', amount: 5, ms: 0 },
+  { at: 25_000, kind: 'late-packets', on: ['arbitrator3'], ms: 80_000 },
+]
+
+test.each([false, true])('the owner tells newcomers of its registry, with TLS: %s', async tls => {
+  const { property, log } = await play(withBooth(keptTrial('second-registry', spec), { tls }), rebuilt)
+  expect(property).toBeUndefined()
+  expect(log).toContain('b1 booth: shop: 10.0.1.1 belongs to a registry that does not list this member')
+})
+
+test('newcomers that are not told found a second registry', async () => {
+  const silent = await mutant('RegistryMembers', '} else if isAgreed() {', '} else if false {')
+  expect((await play(withBooth(keptTrial('second-registry', silent), { tls: false }), rebuilt)).property).toBe(
+    'oneOwner',
+  )
+})
+
+test.each([
+  [false, 'oneOwner'],
+  [true, undefined],
+])('newcomers that are cut off from the owner, with --wait-for-all: %s', async (waitsForAll, property) => {
+  const cut = { at: 19_000, kind: 'partition', on: ['b1', 'arbitrator2'], ms: 86_000 }
+  const trial = withBooth(keptTrial('second-registry', spec), { waitsForAll })
+  expect((await play(trial, [...rebuilt, cut])).property).toBe(property)
+})
+
+test('a member that keeps its old file can accept a step to members that it does not list', async () => {
+  expect((await play(keptTrial('second-registry', spec))).property).toBeUndefined()
+})
+
+test.each([
+  ['step-without-majority', 'and hasMajority(ballot.members, facts)', ''],
+  ['step-beside-promises', 'and not backsFormerOwner(facts)', ''],
+])('a step of the members waits for a majority that can vote: %s', async (name, from, to) => {
+  expect((await play(keptTrial(name, spec))).property).toBeUndefined()
+  expect((await play(keptTrial(name, await mutant('RegistryMembers', from, to)))).property).toBe('stepsStopNothing')
+})
+
+test('the first member turns a grant by hand into a lease, and the service keeps running', async () => {
+  const { property, log } = await play(keptTrial('first-member', spec))
+  expect(property).toBeUndefined()
+  expect(log).toContain('a1 booth: shop: granted here')
+  expect(log).not.toContain('[shop is no longer active')
+  const revokes = await mutant('TicketWriter', 'it.entry == Revoked and not reached', 'false')
+  expect((await play(keptTrial('first-member', revokes))).property).toMatch(/^steps/)
+})
+
+test('a first member that finds no majority stops the service without fencing', async () => {
+  const trial = keptTrial('first-member', spec)
+  const absent = { at: 0, kind: 'members-absent', unit: 'booth', on: ['b1', 'arbitrator'], ms: 90_000 }
+  const { property, log } = await play(trial, [...trial.faults, absent])
+  expect(property).toBeUndefined()
+  expect(log).toContain('[shop is no longer active')
+  expect(log).not.toContain('decided to fence')
+})
+
+const paused = (given, action) => {
+  const trial = keptTrial('resumed-site', given)
+  return play(
+    trial,
+    trial.faults.map(one => (one.kind === 'pause' ? { ...one, action } : one)),
+  )
+}
+const afterPause = log => log.slice(log.indexOf('end of pause'))
+
+test.each(['suspend', 'hidden'])(
+  'a site starts nothing on its old lease after a pause of the kind %s',
+  async action => {
+    const { property, log } = await paused(spec, action)
+    expect(property).toBeUndefined()
+    expect(afterPause(log)).not.toContain('a1: [shop is active')
+  },
+)
+
+test('without the doubt after a step of its clock, it does', async () => {
+  const trusts = await mutant('Controller', 'isActivation(job) and awaitsRenewal(job)', 'false')
+  const trial = keptTrial('resumed-site', trusts)
+  const faults = trial.faults.map(one => (one.kind === 'pause' ? { ...one, action: 'hidden' } : one))
+  const cut = { at: 3000, kind: 'partition', on: ['a1'], ms: 115_000 }
+  expect((await play(trial, [...faults, cut])).property).toBe('once')
+  expect((await play({ ...trial, spec }, [...faults, cut])).property).toBeUndefined()
+})
+
+test('an owner whose clocks all stood still gives up as soon as a majority names another', async () => {
+  const secondsToStop = async given => {
+    const log = afterPause((await paused(given, 'freeze')).log)
+    const [resumed, stopped] = [/([\d.]+)s/, /([\d.]+)s a1 booth: shop: not granted here/].map(one =>
+      Number(one.exec(log)[1]),
+    )
+    return stopped - resumed
+  }
+  const stays = await mutant('Ticket', 'if isMajority(deserters) { endLease() }', '')
+  const { expire } = keptTrial('resumed-site', spec).setup.booth.conf.tickets[0]
+  expect(await secondsToStop(spec)).toBeLessThan(expire / 2000)
+  expect(await secondsToStop(stays)).toBeGreaterThan(expire / 2000)
+})
+
+test('a step of the wall clock delays the recovery of a service only until the next renewal', async () => {
+  const step = { at: 20_000, kind: 'clock-step', on: ['a1'], amount: 3600, ms: 60_000 }
+  const dies = { at: 20_000, kind: 'resource-dies', subject: 'shop', on: ['a1'], ms: 0 }
+  const { property, log } = await play(keptTrial('resumed-site', spec), [grant, step, dies])
+  expect(property).toBeUndefined()
+  expect(log).toMatch(/the clock was stepped by \+3600 s.* 2\d\.\d+s a1: \[shop is active/s)
+})
+
+test('a sick disk does not excuse a second instance that has another cause', async () => {
+  const { property } = await play(drawTrial({ spec, setup: pair({ fencing: false }) }, 1), [
+    { at: 10_000, kind: 'disk-full', on: ['a1', 'a2'], ms: 20_000 },
+    { at: 15_000, kind: 'kill', unit: 'node', on: ['a2'] },
+  ])
+  expect(property).toBe('once')
+})
