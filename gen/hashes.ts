@@ -3,7 +3,7 @@
 /** The hash of each machine and monitor, by module and name. */
 export const $hashes = {
   'cluster/attributes.Attributes': '59b87b1940a25b86ec7f30e78717a1b018d263e1e26b57d340e16d511065b4a7',
-  'cluster/controller.Controller': '25913560fe584ddca9292e43cc83ebc526d16035ffa3c93e4e691d12440c2f01',
+  'cluster/controller.Controller': '8cb390f3c44422df8550e6b5c0be7b5d59018e37d40b8de9d5be758878e0f268',
   'cluster/disruptions.NoNeedlessDisruption': '4714df323f787e78699c6d1db54d0cdfc6d8e7e2476ce36f37fc70e8b93db4a5',
   'cluster/dry-runs.DryRunHolds': '73824197b0bc42775ae930a3471cd212ac0baa25c503ccde46d4b532d0453e26',
   'cluster/executor.Executor': '468ba0b76f8228bf07d5122534d942dfd5e58d9cc0e00cf56df2964118026ac2',
@@ -104,7 +104,7 @@ export const $hashes = {
   'cluster/remote-executor.RemoteExecutor': '44eab3d61819cbd1c1c660d28e9935ff680d4d8d9bf9c421a0dc522b23b43941',
   'cluster/remote-nodes.RemoteNodes': 'eebbbb0325e96041c8180b514b9844bc77252f19daf9fa793817f67c01edfe30',
   'cluster/replication.CibStore': '2b0705e46f8e191b3dff71f35bf7d82ecf73aa4b451155f84f80dbd8fae3b4f4',
-  'cluster/replication.Replicator': '433181a0b789cece806aac1b4227fddede605340fd16476f5b6100b0a9abb7ab',
+  'cluster/replication.Replicator': 'f7746cbc83486862c4905c95de728610e6c9df0e69b356f9ec55dddd541026e5',
   'cluster/stacks.ControllerWords': '3addc35aceaa3bad6b561bf231ca0d01742b59d23d2205309ca2e8630ba74fd5',
   'cluster/versions.Versions': '3af79c63216167e4460f378dc7372c1c6a3a685071125fe36ce4adfa90935814',
   'cluster/watchdog.Watchdog': '5e1c5ff9f0cd57b48da23470475f5f9ba0fd093466fde169fb0664abe54811bd',

@@ -1310,14 +1310,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(351, alter(state.replica, { cluster }))
+  state.replica = x.wrote(352, alter(state.replica, { cluster }))
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   reportDroppedRoles(x, protocol)
-  state.ringProtocol = x.wrote(352, protocol)
+  state.ringProtocol = x.wrote(353, protocol)
 }
 
 /**
@@ -1328,15 +1328,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(353, emptySet<NodeId>())
+  state.members = x.wrote(354, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(354, installed)
-  state.members = x.wrote(355, all)
+  state.ring = x.wrote(355, installed)
+  state.members = x.wrote(356, all)
 }
 
 /**
@@ -1352,7 +1352,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(356, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(357, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1365,9 +1365,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(357, now !== state.quorate)) return x.refuse(357) // the value is unchanged
-  state.quorate = x.wrote(358, now)
-  if (x.asked(359, has(keysOf(state.reports), self))) {
+  if (!x.asked(358, now !== state.quorate)) return x.refuse(358) // the value is unchanged
+  state.quorate = x.wrote(359, now)
+  if (x.asked(360, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1377,9 +1377,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    360,
+    361,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
-  )) return x.refuse(360)
+  )) return x.refuse(361)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1387,11 +1387,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(361, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(361)
-  state.unsavedSighting = x.wrote(362, null)
-  if (x.asked(363, state.reportAwaitsSave)) {
+  if (!x.asked(362, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(362)
+  state.unsavedSighting = x.wrote(363, null)
+  if (x.asked(364, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(364, state.quorumAwaitsSave)) {
+  } else if (x.asked(365, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1399,8 +1399,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(365, !established)) {
-    state.seen = x.wrote(366, emptyMap<NodeId, number>())
+  if (x.asked(366, !established)) {
+    state.seen = x.wrote(367, emptyMap<NodeId, number>())
   }
 }
 
@@ -1411,11 +1411,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    367,
+    368,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    368,
+    369,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1423,7 +1423,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(369, true)
+  state.mayBeOutdated = x.wrote(370, true)
 }
 
 /**
@@ -1434,50 +1434,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(370, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(371, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(371, same(theirs2, state.ring))) {
+      if (x.asked(372, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(372, has(keysOf(state.reports), from2))) {
+      if (x.asked(373, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(373, has(keysOf(state.reports), from2))) {
+      if (x.asked(374, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(374, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(375, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(375, same(theirs3, state.ring))) {
+      if (x.asked(376, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(376, same(theirs4, state.ring))) {
-        if (x.asked(377, fencer === self)) {
+      if (x.asked(377, same(theirs4, state.ring))) {
+        if (x.asked(378, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1485,7 +1485,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(378, has(keysOf(state.reports), from2))) {
+      if (x.asked(379, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1513,27 +1513,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(379, done2)) {
+      if (x.asked(380, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(380, holdsUpDeadMan(x, node2))) {
+      if (x.asked(381, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(381, done3)) {
+      if (x.asked(382, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(382, !state.unfencingFailed)) {
+      if (x.asked(383, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1545,7 +1545,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(383, has(keysOf(state.reports), from2))) {
+      if (x.asked(384, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1553,15 +1553,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(384, same(theirs, state.ring))) {
+      if (x.asked(385, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(385, same(theirs2, state.ring))) {
-        if (x.asked(386, fencer === self)) {
+      if (x.asked(386, same(theirs2, state.ring))) {
+        if (x.asked(387, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1569,7 +1569,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(387, has(keysOf(state.reports), from2))) {
+      if (x.asked(388, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1581,14 +1581,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(388, same(theirs3, state.ring))) {
+      if (x.asked(389, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(389, same(theirs4, state.ring))) {
+      if (x.asked(390, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1599,7 +1599,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(390, same(theirs5, state.ring))) {
+      if (x.asked(391, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1626,14 +1626,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(391, probes)
-  state.survived = x.wrote(392, sameBoot)
+  state.inherited = x.wrote(392, probes)
+  state.survived = x.wrote(393, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(393, true)
+  state.resetUnproven = x.wrote(394, true)
   doubtOwnRoles(x)
 }
 
@@ -1645,12 +1645,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    394,
+    395,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(394)
-  state.own = x.wrote(395, afterResult(x, state.own, job, ending))
+  )) return x.refuse(395)
+  state.own = x.wrote(396, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1660,32 +1660,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(396, done2 && action !== 'on')) {
-    state.fenced = x.wrote(397, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(397, done2 && action !== 'on')) {
+    state.fenced = x.wrote(398, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(398, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(399, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(399, has(state.rebooting, node) && has(state.members, node))) return x.refuse(399)
+  if (!x.asked(400, has(state.rebooting, node) && has(state.members, node))) return x.refuse(400)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(400, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(401, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(401, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(402, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1707,7 +1707,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(402, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(403, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1718,7 +1718,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(403, !has(online(x), node2))) {
+      if (x.asked(404, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1730,14 +1730,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(404, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(405, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(405, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(406, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1757,7 +1757,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(406, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(407, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1767,12 +1767,12 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   const { state } = x
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
-  state.doubtedTickets = x.wrote(407, unsure)
-  if (x.asked(408, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(408, unsure)
+  if (x.asked(409, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(409, state.phase === 'Acting')) {
+  if (x.asked(410, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1780,11 +1780,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(410, !same(written, state.attributes))) return x.refuse(410) // nothing has changed
+  if (!x.asked(411, !same(written, state.attributes))) return x.refuse(411) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(411, written)
+  state.attributes = x.wrote(412, written)
   // the first transition on this ring will use them
-  if (!x.asked(412, state.phase === 'Acting')) return x.refuse(412)
+  if (!x.asked(413, state.phase === 'Acting')) return x.refuse(413)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1823,7 +1823,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(413, true)
+  state.held = x.wrote(414, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1834,15 +1834,15 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(414, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(414)
+  if (!x.asked(415, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(415)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:86:13')
-  if (x.asked(415, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(416, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:91:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      416,
+      417,
       hostOf(
         valueAt(
           state.steps,
@@ -1855,7 +1855,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(417, true)
+  state.held = x.wrote(418, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1878,12 +1878,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(418, state.held || !same(without2, state.unheard))) return x.refuse(418)
-  if (x.asked(419, !same(without2, state.unheard))) {
+  if (!x.asked(419, state.held || !same(without2, state.unheard))) return x.refuse(419)
+  if (x.asked(420, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(420, false)
-  state.unheard = x.wrote(421, without2)
+  state.held = x.wrote(421, false)
+  state.unheard = x.wrote(422, without2)
   afterEvent(x)
 }
 
@@ -1891,7 +1891,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(422, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(422)
+  if (!x.asked(423, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(423)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1904,7 +1904,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(423, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(424, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1917,7 +1917,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(424, id === shutdownBarrierId)) return x.refuse(424) // the answer is for the runtime
+  if (!x.asked(425, id === shutdownBarrierId)) return x.refuse(425) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1925,7 +1925,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(425, state.phase === 'Acting')) {
+  if (x.asked(426, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1934,12 +1934,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(426, state.phase === 'Acting' && self === senior(x))) return x.refuse(426)
+  if (!x.asked(427, state.phase === 'Acting' && self === senior(x))) return x.refuse(427)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    427,
+    428,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1948,15 +1948,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(428, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(429, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    429,
+    430,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(429)
+  )) return x.refuse(430)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1989,23 +1989,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(430, sendsTicks(x))) return x.refuse(430) // another member keeps the time
+  if (!x.asked(431, sendsTicks(x))) return x.refuse(431) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(431, state.phase === 'Acting')) return x.refuse(431) // a new ring gets a transition anyway
+  if (!x.asked(432, state.phase === 'Acting')) return x.refuse(432) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(432, size(instances) !== 0)) return x.refuse(432) // nothing was left active
+  if (!x.asked(433, size(instances) !== 0)) return x.refuse(433) // nothing was left active
   state.roles = x.wrote(
-    433,
+    434,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2013,7 +2013,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(434, state.dissenter !== null)) {
+  if (x.asked(435, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2022,10 +2022,10 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(435, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(435)
-  state.delayedPlan = x.wrote(436, 'PatientPlan')
+  if (!x.asked(436, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(436)
+  state.delayedPlan = x.wrote(437, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(437, usesTickets || afterHalt)) {
+  if (x.asked(438, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2034,9 +2034,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(438, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(439, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(439, usesTickets)) {
+  } else if (x.asked(440, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2044,17 +2044,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(440, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(441, null)
+  if (x.asked(441, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(442, null)
   }
-  state.delayedPlan = x.wrote(442, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(443, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(443, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(444, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2072,14 +2072,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(444, 'HungPlan')
+  state.abandonedFor = x.wrote(445, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(445, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(446, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:102:54'))
   }
 }
@@ -4047,11 +4047,19 @@ function shareDeletions(x: ControllerWork): void {
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(231, size(state.deletions) !== 0)) return // no deletion is in progress
+  // a member counts as down, and is about to leave
+  if (!x.asked(
+    232,
+    state.ringProtocol < successorsProtocol ||
+      !keepKeys(state.replica.cluster.hosts, state.members).values.some(
+        h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:39:62'))
+      ),
+  )) return
   let unprobed: SortedSet<string> = emptySet<string>()
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(232, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(233, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4062,12 +4070,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(233, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(234, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(234, isFallback)) {
+  if (x.asked(235, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4076,7 +4084,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    235,
+    236,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4089,10 +4097,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(236, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(237, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(237, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(238, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      238,
+      239,
       put(
         state.expectedDigests,
         from2,
@@ -4100,7 +4108,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(239, from2)
+    state.dissenter = x.wrote(240, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:47:7'))
@@ -4110,15 +4118,15 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(240, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(241, false)
+  if (x.asked(241, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(242, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(242, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(243, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(243, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(244, true)
+  if (x.asked(244, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(245, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4127,15 +4135,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(245, true)
+    state.planFailed = x.wrote(246, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(246, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(247, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(247, false)
-    if (x.asked(248, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(248, false)
+    if (x.asked(249, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4145,23 +4153,23 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(249, isFallback)
+  state.followsFallback = x.wrote(250, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(250, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(251, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    251,
+    252,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(252, state.phase === 'Acting')) {
+  if (x.asked(253, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4174,7 +4182,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(253, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(254, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4190,14 +4198,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(254, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(255, 'UrgentPlan')
-  state.abandonedFor = x.wrote(256, reason)
-  if (x.asked(257, !has(state.armed, urgency))) {
+  if (!x.asked(255, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(256, 'UrgentPlan')
+  state.abandonedFor = x.wrote(257, reason)
+  if (x.asked(258, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:77:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:78:5'))
-  if (x.asked(258, !has(state.armed, ticketWait))) {
+  if (x.asked(259, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4205,7 +4213,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(259, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(260, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4213,7 +4221,7 @@ function abandonUrgentPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(260, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(261, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
@@ -4228,10 +4236,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    261,
+    262,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(262, 'LostTicket')
+  state.abandonedFor = x.wrote(263, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4239,7 +4247,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    263,
+    264,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4252,10 +4260,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(264, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(265, null)
+  if (x.asked(265, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(266, null)
   }
-  if (x.asked(266, state.planFailed)) {
+  if (x.asked(267, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4269,29 +4277,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(267, true)
-  state.onlyNotified = x.wrote(268, false)
-  state.restarting = x.wrote(269, emptySet<number>())
+  state.stale = x.wrote(268, true)
+  state.onlyNotified = x.wrote(269, false)
+  state.restarting = x.wrote(270, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(270, completing)
+  state.restarting = x.wrote(271, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(271, union(state.lasting, ids))
+  state.lasting = x.wrote(272, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(272, now)
-  state.index = x.wrote(273, indexOf(state.steps))
+  state.steps = x.wrote(273, now)
+  state.index = x.wrote(274, indexOf(state.steps))
 }
 
 /**
@@ -4303,7 +4311,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    274,
+    275,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4311,10 +4319,10 @@ function afterEvent(x: ControllerWork): void {
   }
   resumePlans(x)
   reviewStanding(x)
-  if (x.asked(275, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(276, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(276, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(277, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4324,7 +4332,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(277, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(278, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
@@ -4336,34 +4344,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(278, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(279, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(279, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(280, state.stale)) {
+  if (!x.asked(280, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(281, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(281, !state.held)) return // satellites have yet to report
-  if (!x.asked(282, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(283, state.stale && !underWay(x))) {
+  if (!x.asked(282, !state.held)) return // satellites have yet to report
+  if (!x.asked(283, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(284, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(284, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(285, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(285, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(286, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:117:5')
     computeTransition(x)
   }
-  if (x.asked(286, state.stale)) {
-    state.due = x.wrote(287, emptySet<number>())
-    state.backlog = x.wrote(288, emptyMap<number, List<number>>())
+  if (x.asked(287, state.stale)) {
+    state.due = x.wrote(288, emptySet<number>())
+    state.backlog = x.wrote(289, emptyMap<number, List<number>>())
   }
-  if (!x.asked(289, !state.stale)) return // actions are in flight
+  if (!x.asked(290, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(290, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(291, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:125:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4371,9 +4379,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(291, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(292, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(292, size(absent) >= size(state.members))) {
+    if (x.asked(293, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4401,9 +4409,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(293, emptySet<number>())
+  state.due = x.wrote(294, emptySet<number>())
   if (x.asked(
-    294,
+    295,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4421,8 +4429,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:160:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(295, isFull(x, h))) {
-        state.backlog = x.wrote(296, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(296, isFull(x, h))) {
+        state.backlog = x.wrote(297, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4438,10 +4446,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:169:54'))
-  for (let turn = 0; x.asked(297, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(298, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:169:5')
     if (x.asked(
-      298,
+      299,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:10')) &&
         !valueAt(
           state.steps,
@@ -4454,7 +4462,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    299,
+    300,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4466,21 +4474,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      300,
+      301,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(301, false)
+      state.onlyNotified = x.wrote(302, false)
     }
-    state.due = x.wrote(302, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(303, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      303,
+      304,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:39')),
     )
-    state.steps = x.wrote(304, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(305, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4489,7 +4497,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(305, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(306, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:198:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4524,12 +4532,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(306, planned === null)) {
+  if (x.asked(307, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(307, planned !== null)) return // a member cannot plan
+  if (!x.asked(308, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(308, planned.begins)) {
+    if (x.asked(309, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4549,14 +4557,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(309, emptySet<number>())
-  state.stale = x.wrote(310, false)
-  state.restarting = x.wrote(311, emptySet<number>())
+  state.lasting = x.wrote(310, emptySet<number>())
+  state.stale = x.wrote(311, false)
+  state.restarting = x.wrote(312, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(312, planned)
-  state.index = x.wrote(313, indexOf(state.steps))
-  state.due = x.wrote(314, keysOf(state.steps))
-  state.backlog = x.wrote(315, emptyMap<number, List<number>>())
+  state.steps = x.wrote(313, planned)
+  state.index = x.wrote(314, indexOf(state.steps))
+  state.due = x.wrote(315, keysOf(state.steps))
+  state.backlog = x.wrote(316, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4565,14 +4573,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(316, unabortable(state.steps, work))
+  state.lasting = x.wrote(317, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(317, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(318, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(318, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(319, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4591,24 +4599,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(319, admitted)) return // the gate has refused it
+  if (!x.asked(320, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
-  if (x.asked(320, job.task === taskStart)) {
+  if (x.asked(321, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(321, has(state.remotes, h))) {
+  if (x.asked(322, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(322, route !== null)) {
+  if (x.asked(323, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(323, h === place(x))) {
+  if (x.asked(324, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4629,19 +4637,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:308:59'))
         : false,
   )
-  if (x.asked(324, hostOf(step) === null || unreachable)) {
+  if (x.asked(325, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(325, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(326, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      326,
+      327,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:315:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(327, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(328, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4661,9 +4669,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(328, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(329, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(329, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(330, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4684,12 +4692,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(330, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(331, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(331, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(332, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4705,34 +4713,34 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
 /** spec/cluster/older-protocols/status-reports.mu */
 function sendSeparateMessages(x: ControllerWork, mine: MemberStatus, known: Knowledge): void {
   const { state } = x
-  if (x.asked(332, size(known.doubted) !== 0)) {
+  if (x.asked(333, size(known.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: known.doubted }),
     }))
   }
-  if (x.asked(333, !same(known.carryover, noKnowledge.carryover))) {
+  if (x.asked(334, !same(known.carryover, noKnowledge.carryover))) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CarriedOver$({ kind: 'CarriedOver', ring: state.ring, carryover: known.carryover }),
     }))
   }
-  if (x.asked(334, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
+  if (x.asked(335, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
   }
-  if (x.asked(335, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(336, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: RolesKnown$({ kind: 'RolesKnown', ring: state.ring, report: known.roles }),
     }))
   }
-  if (x.asked(336, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
+  if (x.asked(337, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: known.deletions }),
     }))
   }
-  if (x.asked(337, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(338, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
   x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
@@ -4744,42 +4752,42 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(338, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(339, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, separateKnowledge(x, from2))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(339, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(340, union(state.doubts, resources))
+      if (x.asked(340, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(341, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs3, carryover } = msg
-      if (x.asked(341, same(theirs3, state.ring))) {
-        state.carried = x.wrote(342, put(state.carried, from2, carryover))
+      if (x.asked(342, same(theirs3, state.ring))) {
+        state.carried = x.wrote(343, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs4 } = msg
-      if (x.asked(343, same(theirs4, state.ring))) {
+      if (x.asked(344, same(theirs4, state.ring))) {
         setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs5, report: report2 } = msg
-      if (x.asked(344, same(theirs5, state.ring))) {
-        state.roleReports = x.wrote(345, put(state.roleReports, from2, report2))
+      if (x.asked(345, same(theirs5, state.ring))) {
+        state.roleReports = x.wrote(346, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs6, deletions: known } = msg
-      if (x.asked(346, same(theirs6, state.ring))) {
+      if (x.asked(347, same(theirs6, state.ring))) {
         addDeletions(x, known)
         break matched
       }
@@ -4794,9 +4802,9 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
 /** spec/cluster/older-protocols/status-reports.mu */
 function forgetSeparateMessages(x: ControllerWork): void {
   const { state } = x
-  state.doubts = x.wrote(347, emptySet<string>())
-  state.carried = x.wrote(348, emptyMap<NodeId, Carryover>())
-  state.roleReports = x.wrote(349, emptyMap<NodeId, RoleReport>())
+  state.doubts = x.wrote(348, emptySet<string>())
+  state.carried = x.wrote(349, emptyMap<NodeId, Carryover>())
+  state.roleReports = x.wrote(350, emptyMap<NodeId, RoleReport>())
 }
 
 /**
@@ -4806,7 +4814,7 @@ function forgetSeparateMessages(x: ControllerWork): void {
 function reportDroppedRoles(x: ControllerWork, protocol: number): void {
   const { state } = x
   // no record ceases to count
-  if (!x.asked(350, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
+  if (!x.asked(351, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
   for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
     x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
   }
@@ -5526,227 +5534,228 @@ const sites: readonly Site[] = [
   /* 222 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
   /* 223 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
   /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 8, text: 'ringProtocol >= successorsProtocol' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 8, text: 'known != {}' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 38, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 254 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 261 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
-  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 285 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
-  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
-  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
-  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 290 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
-  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 295 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 297 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 305 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
-  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
-  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
-  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
-  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
-  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
-  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 330 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 331 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 332 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
-  /* 334 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
-  /* 336 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
-  /* 337 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
-  /* 338 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
-  /* 339 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
-  /* 340 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 341 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
-  /* 342 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 343 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
-  /* 344 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 346 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 349 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 350 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 356 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 357 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 359 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
-  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 363 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 369 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 370 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
-  /* 371 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
-  /* 372 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
-  /* 373 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
-  /* 374 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
-  /* 375 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
-  /* 376 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
-  /* 377 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
-  /* 378 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
-  /* 379 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
-  /* 380 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 381 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
-  /* 382 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
-  /* 383 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
-  /* 384 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
-  /* 385 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
-  /* 386 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
-  /* 387 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
-  /* 388 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
-  /* 389 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
-  /* 390 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
-  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 402 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 403 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node not in online()' },
-  /* 404 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 405 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 42, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 60, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 408 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'phase == Acting' },
-  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 69, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 412 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
-  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 424 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 432 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 433 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
-  /* 435 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 436 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
-  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
-  /* 440 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
-  /* 441 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 444 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 445 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 8, text: 'ringProtocol >= successorsProtocol' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 21, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 8, text: 'known != {}' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 31, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 36, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 38, column: 10, text: 'ringProtocol < successorsProtocol or no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 43, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 255 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
+  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
+  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 286 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
+  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
+  /* 289 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 291 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
+  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 296 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 298 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 306 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
+  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
+  /* 308 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 320 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
+  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
+  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 332 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
+  /* 334 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
+  /* 336 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
+  /* 337 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
+  /* 338 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
+  /* 339 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
+  /* 340 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
+  /* 341 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 342 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
+  /* 343 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 344 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
+  /* 345 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 347 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 350 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 351 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 358 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
+  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 362 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 366 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 369 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 371 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
+  /* 372 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
+  /* 373 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
+  /* 374 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
+  /* 375 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
+  /* 376 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
+  /* 377 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
+  /* 378 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
+  /* 379 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
+  /* 380 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
+  /* 381 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 382 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
+  /* 383 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
+  /* 384 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
+  /* 385 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
+  /* 386 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
+  /* 387 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
+  /* 388 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
+  /* 389 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
+  /* 390 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
+  /* 391 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 397 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 403 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 404 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node not in online()' },
+  /* 405 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 406 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 42, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 60, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'phase == Acting' },
+  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 69, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 412 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 413 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
+  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 422 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 432 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 434 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
+  /* 436 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
+  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 440 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
+  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 443 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 445 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {

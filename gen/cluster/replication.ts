@@ -1773,11 +1773,11 @@ function adoptCommitState(x: ReplicatorWork): void {
   } else if (x.asked(57, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:117:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:118:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:129:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:130:17'),
       restored: states.items.some(one3 => one3.restored),
     })
-    for (const one4 of states.items) {
+    for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), fencedRivals(x)).values) {
       if (x.asked(58, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
@@ -2524,14 +2524,37 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
 }
 
 /**
+ * Where quorums do not intersect, the sides of a split form rings with the same number, and both may change the CIB until one has
+ * fenced the other. The survivor has acted on its own changes, so these members yield to it however many they have made.
+ * (spec/cluster/replication/commits.mu)
+ */
+function fencedRivals(x: ReplicatorReading): SortedSet<NodeId> {
+  const { state } = x
+  if (!allTrackCommits(x) || state.protocol < diskQuorumProtocol) {
+    return emptySet<NodeId>()
+  }
+  const states = keepPairs(
+    dropKeys(dropKeys(state.commitOffers, state.outsiders), withAbandonedChanges(x)),
+    (n, one) => one.revision.epoch > 0,
+  )
+  const survivors = setOf<Ring>(states.values.filter(one2 => !one2.restored).map(one2 => one2.revision.ring))
+  return setOf<NodeId>(
+    pairs(states).filter(
+      ([n2, one3]) => !has(survivors, one3.revision.ring) &&
+        survivors.items.some(ring => ring.seq === one3.revision.ring.seq)
+    ).map(([n2, one3]) => n2),
+  )
+}
+
+/**
  * Whether the chosen configuration is this node's own without its abandoned changes, which is no conflict.
  * (spec/cluster/replication/commits.mu)
  */
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:104:11'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:105:45'))
+    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:116:11'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:117:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2581,7 +2604,7 @@ function allHaveIt({ self, state }: ReplicatorReading): boolean {
  */
 function newest(x: ReplicatorReading): NodeId {
   const { state } = x
-  const excluded = union(state.outsiders, withAbandonedChanges(x))
+  const excluded = union(union(state.outsiders, withAbandonedChanges(x)), fencedRivals(x))
   let best: NodeId = min(without(state.replicas, excluded), 'spec/cluster/replication/adoption.mu:17:16')
   for (const [n, offer] of pairs(dropKeys(state.offers, excluded))) {
     const other = valueAt(state.offers, best, 'spec/cluster/replication/adoption.mu:19:19')
@@ -2708,27 +2731,27 @@ const sitesOfReplicator: readonly Site[] = [
   /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
   /* 53 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 75, column: 10, text: 'config.tracksCommits', reason: 'every stored change counts as committed' },
   /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 77, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 109, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 8, text: 'not committing' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 114, column: 15, text: 'holders == []' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 122, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 131, column: 8, text: 'committing and hasQuorum' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 142, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 61 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 143, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 145, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 8, text: 'config.awaitsSaves' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 149, column: 8, text: 'replicas == { self }' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 159, column: 8, text: 'countsDisks() or not mustBeStored(order)' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 162, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 163, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 164, column: 10, text: 'config.awaitsSaves' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 165, column: 15, text: 'changesConfiguration(order)' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 167, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 173, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 72 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 181, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 181, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 185, column: 10, text: 'not older(stored, one.revision)' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 187, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 121, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 124, column: 8, text: 'not committing' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 126, column: 15, text: 'holders == []' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 134, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 143, column: 8, text: 'committing and hasQuorum' },
+  /* 60 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 154, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 61 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 155, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 157, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 8, text: 'config.awaitsSaves' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 161, column: 8, text: 'replicas == { self }' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 171, column: 8, text: 'countsDisks() or not mustBeStored(order)' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 174, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 175, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 176, column: 10, text: 'config.awaitsSaves' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 177, column: 15, text: 'changesConfiguration(order)' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 179, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 185, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 72 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 193, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 193, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 197, column: 10, text: 'not older(stored, one.revision)' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 199, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
   /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
   /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
   /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },

@@ -5,6 +5,7 @@
 
 use policy/cib: Cib, Deletion
 use cluster/deletions: deletionsBetween, stillDeleted, unfinished, withLaterSuccessors
+use cluster/peers: isClean
 use cluster/versions: deletionProtocol, successorsProtocol
 
 part of Controller {
@@ -33,6 +34,10 @@ part of Controller {
 
   routine forgetFinishedDeletions() {
     when deletions != {} else "no deletion is in progress"
+    // A member that was only isolated still runs its resources. It needs the records when it returns.
+    when ringProtocol < successorsProtocol
+      or no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])
+      else "a member counts as down, and is about to leave"
     var unprobed: set<text> = {}
     for _, report in reports { unprobed := unprobed + { job.name for job in report.unprobed } }
     deletions := unfinished(deletions, replica.cluster.cib, unprobed)

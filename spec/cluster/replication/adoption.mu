@@ -13,7 +13,7 @@ part of Replicator {
   /// The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
   /// fenced.
   fn newest(): Node {
-    let excluded = outsiders + withAbandonedChanges()
+    let excluded = outsiders + withAbandonedChanges() + fencedRivals()
     var best = min(replicas - excluded)
     for n, offer in offers - excluded {
       let other = offers[best]

@@ -98,6 +98,18 @@ part of Replicator {
       doubtful
         + { n for n, one in open where exists _, other in upToDate(states) - doubtful: other.usedOn > one.usedOn }
   }
+  /// Where quorums do not intersect, the sides of a split form rings with the same number, and both may change the CIB until one has
+  /// fenced the other. The survivor has acted on its own changes, so these members yield to it however many they have made.
+  fn fencedRivals(): set<Node> {
+    if not allTrackCommits() or protocol < diskQuorumProtocol { return {} }
+    let states = { n: one for n, one in commitOffers - outsiders - withAbandonedChanges() where one.revision.epoch > 0 }
+    let survivors = { one.revision.ring for _, one in states where not one.restored }
+    return {
+      n
+      for n, one in states
+      where one.revision.ring not in survivors and exists ring in survivors: ring.seq == one.revision.ring.seq
+    }
+  }
   /// Whether the chosen configuration is this node's own without its abandoned changes, which is no conflict.
   fn onlyUndoesAbandoned(chosen: Configuration): bool =
     self in withAbandonedChanges()
@@ -118,7 +130,7 @@ part of Replicator {
         usedOn: max([one.usedOn for one in holders]),
         restored: exists one in states: one.restored
       }
-      for one in states {
+      for _, one in commitOffers - outsiders - fencedRivals() {
         if older(merged.committed, one.committed) { merged.committed := one.committed }
       }
       storeCommitState(Some(merged))

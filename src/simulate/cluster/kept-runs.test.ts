@@ -78,3 +78,15 @@ test('a node that was cut off while an id changed hands accepts the new nodelist
   expect(violation).toBeUndefined()
   expect(log).toMatch(/partition around a4.*a4: 10.0.1.1 \(node 1\) has joined/s)
 })
+
+test("the survivor of a pair keeps DRBD's ban, although the fenced node has made more changes", async () => {
+  const { violation, log } = await replay('rival-changes', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a1: CIB synchronised: epoch 5 \(ring 2.d\) replaces epoch 6 \(ring 1.d\)/)
+})
+
+test('an isolated node stops its deleted resources in their order when it returns', async () => {
+  const { violation, log } = await replay('deleted-on-isolated', 'shrunk', { predict })
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a4: this node was reported as fenced.*a4: .text-5-0 is no longer active.*a4: .text-4-0 is no longer/s)
+})
