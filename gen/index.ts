@@ -174,6 +174,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   ParentWords: () => import('./satellite/stacks.ts').then(one => one.ParentWords),
   Candidacy: () => import('./ticket/candidacy.ts').then(one => one.Candidacy),
   TicketWriter: () => import('./ticket/cib-writer.ts').then(one => one.TicketWriter),
+  ConfigExchange: () => import('./ticket/config-exchange.ts').then(one => one.ConfigExchange),
   ConfigReplica: () => import('./ticket/config-replication.ts').then(one => one.ConfigReplica),
   Forwarder: () => import('./ticket/forwarder.ts').then(one => one.Forwarder),
   ManualTicket: () => import('./ticket/manual.ts').then(one => one.ManualTicket),

@@ -25,6 +25,8 @@ const timeoutMs = 25_000
 export interface Setup {
   readonly quorum?: readonly string[]
   readonly votes?: ReadonlyMap<number, number>
+  /** The nodes of the nodelist, if it does not have all. */
+  readonly listed?: readonly number[]
 }
 export interface RingOptions extends Setup, Partial<Omit<MusterOptions, 'views'>> {
   /** The token timeout in milliseconds. */
@@ -93,7 +95,8 @@ export class Ring {
     this.#keyfile = path.join(folder, 'authkey')
     this.#knet = knet
     if (knet) this.#newKey()
-    this.#confOf = one => confOf(all, this.#network, this.#keyfile, { token, debug, ...one, knet: this.#knet })
+    this.#confOf = one =>
+      confOf(one.listed ?? all, this.#network, this.#keyfile, { token, debug, ...one, knet: this.#knet })
     this.configure(setup)
     writeFileSync(path.join(folder, 'resolv'), '')
     const hosts = all.map(node => `${this.#network.address(node)} n${node}\n`)

@@ -89,7 +89,14 @@ import {
 } from '../cluster/controller/overdue-plans.ts'
 import { type DigestedStep, digestOfPlan, renewalDelay } from '../cluster/controller/plan-digests.ts'
 import { type Standing, StandingShape } from '../cluster/controller/sightings.ts'
-import { deletionsBetween, stillDeleted, unfinished, withDeletions, withLaterSuccessors } from '../cluster/deletions.ts'
+import {
+  deletionOfStray,
+  deletionsBetween,
+  stillDeleted,
+  unfinished,
+  withDeletions,
+  withLaterSuccessors,
+} from '../cluster/deletions.ts'
 import { hasFailureAt, withFailuresRedated } from '../cluster/failure-dates.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
@@ -1310,14 +1317,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(352, alter(state.replica, { cluster }))
+  state.replica = x.wrote(355, alter(state.replica, { cluster }))
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   reportDroppedRoles(x, protocol)
-  state.ringProtocol = x.wrote(353, protocol)
+  state.ringProtocol = x.wrote(356, protocol)
 }
 
 /**
@@ -1328,15 +1335,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(354, emptySet<NodeId>())
+  state.members = x.wrote(357, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(355, installed)
-  state.members = x.wrote(356, all)
+  state.ring = x.wrote(358, installed)
+  state.members = x.wrote(359, all)
 }
 
 /**
@@ -1352,7 +1359,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(357, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(360, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1365,9 +1372,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(358, now !== state.quorate)) return x.refuse(358) // the value is unchanged
-  state.quorate = x.wrote(359, now)
-  if (x.asked(360, has(keysOf(state.reports), self))) {
+  if (!x.asked(361, now !== state.quorate)) return x.refuse(361) // the value is unchanged
+  state.quorate = x.wrote(362, now)
+  if (x.asked(363, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1377,9 +1384,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    361,
+    364,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
-  )) return x.refuse(361)
+  )) return x.refuse(364)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1387,11 +1394,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(362, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(362)
-  state.unsavedSighting = x.wrote(363, null)
-  if (x.asked(364, state.reportAwaitsSave)) {
+  if (!x.asked(365, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(365)
+  state.unsavedSighting = x.wrote(366, null)
+  if (x.asked(367, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(365, state.quorumAwaitsSave)) {
+  } else if (x.asked(368, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1399,8 +1406,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(366, !established)) {
-    state.seen = x.wrote(367, emptyMap<NodeId, number>())
+  if (x.asked(369, !established)) {
+    state.seen = x.wrote(370, emptyMap<NodeId, number>())
   }
 }
 
@@ -1411,11 +1418,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    368,
+    371,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    369,
+    372,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1423,7 +1430,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(370, true)
+  state.mayBeOutdated = x.wrote(373, true)
 }
 
 /**
@@ -1434,50 +1441,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(371, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(374, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(372, same(theirs2, state.ring))) {
+      if (x.asked(375, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(373, has(keysOf(state.reports), from2))) {
+      if (x.asked(376, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(374, has(keysOf(state.reports), from2))) {
+      if (x.asked(377, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(375, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(378, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(376, same(theirs3, state.ring))) {
+      if (x.asked(379, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(377, same(theirs4, state.ring))) {
-        if (x.asked(378, fencer === self)) {
+      if (x.asked(380, same(theirs4, state.ring))) {
+        if (x.asked(381, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1485,7 +1492,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(379, has(keysOf(state.reports), from2))) {
+      if (x.asked(382, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1513,27 +1520,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(380, done2)) {
+      if (x.asked(383, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(381, holdsUpDeadMan(x, node2))) {
+      if (x.asked(384, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(382, done3)) {
+      if (x.asked(385, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(383, !state.unfencingFailed)) {
+      if (x.asked(386, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1545,7 +1552,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(384, has(keysOf(state.reports), from2))) {
+      if (x.asked(387, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1553,15 +1560,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(385, same(theirs, state.ring))) {
+      if (x.asked(388, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(386, same(theirs2, state.ring))) {
-        if (x.asked(387, fencer === self)) {
+      if (x.asked(389, same(theirs2, state.ring))) {
+        if (x.asked(390, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1569,7 +1576,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(388, has(keysOf(state.reports), from2))) {
+      if (x.asked(391, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1581,14 +1588,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(389, same(theirs3, state.ring))) {
+      if (x.asked(392, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(390, same(theirs4, state.ring))) {
+      if (x.asked(393, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1599,7 +1606,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(391, same(theirs5, state.ring))) {
+      if (x.asked(394, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1626,14 +1633,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(392, probes)
-  state.survived = x.wrote(393, sameBoot)
+  state.inherited = x.wrote(395, probes)
+  state.survived = x.wrote(396, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(394, true)
+  state.resetUnproven = x.wrote(397, true)
   doubtOwnRoles(x)
 }
 
@@ -1645,12 +1652,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    395,
+    398,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(395)
-  state.own = x.wrote(396, afterResult(x, state.own, job, ending))
+  )) return x.refuse(398)
+  state.own = x.wrote(399, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1660,32 +1667,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(397, done2 && action !== 'on')) {
-    state.fenced = x.wrote(398, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(400, done2 && action !== 'on')) {
+    state.fenced = x.wrote(401, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(399, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(402, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(400, has(state.rebooting, node) && has(state.members, node))) return x.refuse(400)
+  if (!x.asked(403, has(state.rebooting, node) && has(state.members, node))) return x.refuse(403)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(401, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(404, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(402, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(405, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1707,7 +1714,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(403, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(406, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1718,7 +1725,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(404, !has(online(x), node2))) {
+      if (x.asked(407, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1730,14 +1737,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(405, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(408, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(406, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(409, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1757,7 +1764,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(407, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(410, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1767,12 +1774,12 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   const { state } = x
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
-  state.doubtedTickets = x.wrote(408, unsure)
-  if (x.asked(409, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(411, unsure)
+  if (x.asked(412, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(410, state.phase === 'Acting')) {
+  if (x.asked(413, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1780,11 +1787,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(411, !same(written, state.attributes))) return x.refuse(411) // nothing has changed
+  if (!x.asked(414, !same(written, state.attributes))) return x.refuse(414) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(412, written)
+  state.attributes = x.wrote(415, written)
   // the first transition on this ring will use them
-  if (!x.asked(413, state.phase === 'Acting')) return x.refuse(413)
+  if (!x.asked(416, state.phase === 'Acting')) return x.refuse(416)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1823,7 +1830,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(414, true)
+  state.held = x.wrote(417, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1834,15 +1841,15 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(415, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(415)
+  if (!x.asked(418, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(418)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:86:13')
-  if (x.asked(416, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(419, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:91:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      417,
+      420,
       hostOf(
         valueAt(
           state.steps,
@@ -1855,7 +1862,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(418, true)
+  state.held = x.wrote(421, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1878,12 +1885,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(419, state.held || !same(without2, state.unheard))) return x.refuse(419)
-  if (x.asked(420, !same(without2, state.unheard))) {
+  if (!x.asked(422, state.held || !same(without2, state.unheard))) return x.refuse(422)
+  if (x.asked(423, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(421, false)
-  state.unheard = x.wrote(422, without2)
+  state.held = x.wrote(424, false)
+  state.unheard = x.wrote(425, without2)
   afterEvent(x)
 }
 
@@ -1891,7 +1898,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(423, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(423)
+  if (!x.asked(426, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(426)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1904,7 +1911,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(424, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(427, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1917,7 +1924,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(425, id === shutdownBarrierId)) return x.refuse(425) // the answer is for the runtime
+  if (!x.asked(428, id === shutdownBarrierId)) return x.refuse(428) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1925,7 +1932,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(426, state.phase === 'Acting')) {
+  if (x.asked(429, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1934,12 +1941,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(427, state.phase === 'Acting' && self === senior(x))) return x.refuse(427)
+  if (!x.asked(430, state.phase === 'Acting' && self === senior(x))) return x.refuse(430)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    428,
+    431,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1948,15 +1955,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(429, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(432, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    430,
+    433,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(430)
+  )) return x.refuse(433)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1989,23 +1996,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(431, sendsTicks(x))) return x.refuse(431) // another member keeps the time
+  if (!x.asked(434, sendsTicks(x))) return x.refuse(434) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(432, state.phase === 'Acting')) return x.refuse(432) // a new ring gets a transition anyway
+  if (!x.asked(435, state.phase === 'Acting')) return x.refuse(435) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(433, size(instances) !== 0)) return x.refuse(433) // nothing was left active
+  if (!x.asked(436, size(instances) !== 0)) return x.refuse(436) // nothing was left active
   state.roles = x.wrote(
-    434,
+    437,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2013,7 +2020,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(435, state.dissenter !== null)) {
+  if (x.asked(438, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2022,10 +2029,10 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(436, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(436)
-  state.delayedPlan = x.wrote(437, 'PatientPlan')
+  if (!x.asked(439, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(439)
+  state.delayedPlan = x.wrote(440, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(438, usesTickets || afterHalt)) {
+  if (x.asked(441, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2034,9 +2041,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(439, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(442, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(440, usesTickets)) {
+  } else if (x.asked(443, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2044,17 +2051,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(441, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(442, null)
+  if (x.asked(444, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(445, null)
   }
-  state.delayedPlan = x.wrote(443, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(446, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(444, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(447, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2072,14 +2079,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(445, 'HungPlan')
+  state.abandonedFor = x.wrote(448, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(446, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(449, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:102:54'))
   }
 }
@@ -2733,6 +2740,9 @@ function probeInherited(x: ControllerWork): void {
     if (x.asked(71, changed || !isConfigured(job, state.replica.cluster.cib))) {
       execute(x, job, null, -1)
       outdateOwn(x, setOf<string>([job.name]))
+      if (x.asked(72, state.mayBeOutdated && !isConfigured(job, state.replica.cluster.cib))) {
+        recordStray(x, job)
+      }
     }
   }
 }
@@ -2743,13 +2753,13 @@ function probeInherited(x: ControllerWork): void {
  */
 function reportSurvival(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(72, state.survived && tracksSurvivors(x))) {
+  if (x.asked(73, state.survived && tracksSurvivors(x))) {
     markOwnSurvivor(x)
   }
-  state.survived = x.wrote(73, false)
-  if (x.asked(74, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+  state.survived = x.wrote(74, false)
+  if (x.asked(75, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
     markOwnProbeFirst(x, false)
-    state.resetUnproven = x.wrote(75, false)
+    state.resetUnproven = x.wrote(76, false)
   }
 }
 
@@ -2758,8 +2768,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(76, host === place(x))) {
-    state.own = x.wrote(77, withFailuresCleared(state.own, name2))
+  if (x.asked(77, host === place(x))) {
+    state.own = x.wrote(78, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -2768,8 +2778,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(78, host === place(x))) {
-    state.own = x.wrote(79, withoutHistory(state.own, name2))
+  if (x.asked(79, host === place(x))) {
+    state.own = x.wrote(80, withoutHistory(state.own, name2))
   }
 }
 
@@ -2779,12 +2789,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(80, has(nodes, self))) {
-    state.own = x.wrote(81, afterCleanup(state.own, cleanup, names))
+  if (x.asked(81, has(nodes, self))) {
+    state.own = x.wrote(82, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(82, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(83, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2798,8 +2808,8 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(83, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(84, withStoppedInDoubt(state.own, names))
+  if (!x.asked(84, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(85, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2811,7 +2821,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function execute(x: ControllerWork, job: Job, route: Route | null, action: number): void {
   const { state } = x
-  state.own = x.wrote(85, withPending(x, state.own, job, route))
+  state.own = x.wrote(86, withPending(x, state.own, job, route))
   forgetInherited(x, job)
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
@@ -2821,8 +2831,8 @@ function cancelMonitor(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   setHostHistory(x, h, withoutMonitor(hostHistory(x, h), job))
   commandSatellite(x, h, CancelJob$({ kind: 'CancelJob', job }))
-  if (!x.asked(86, h === place(x))) return // another node cancels it
-  state.own = x.wrote(87, withoutMonitor(state.own, job))
+  if (!x.asked(87, h === place(x))) return // another node cancels it
+  state.own = x.wrote(88, withoutMonitor(state.own, job))
   x.emit(CancelRecurring$({ kind: 'CancelRecurring', job }))
 }
 
@@ -2831,8 +2841,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(88, h === place(x))) {
-    state.own = x.wrote(89, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(89, h === place(x))) {
+    state.own = x.wrote(90, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
@@ -2840,8 +2850,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
 function markShutdown(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
-  if (x.asked(90, h === place(x))) {
-    state.own = x.wrote(91, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  if (x.asked(91, h === place(x))) {
+    state.own = x.wrote(92, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   }
 }
 
@@ -2851,19 +2861,19 @@ function markShutdown(x: ControllerWork, h: number): void {
  */
 function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  state.own = x.wrote(92, withOutdatedParameters(state.own, names))
+  state.own = x.wrote(93, withOutdatedParameters(state.own, names))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnSurvivor(x: ControllerWork): void {
   const { state } = x
-  state.own = x.wrote(93, asSurvivor(state.own))
+  state.own = x.wrote(94, asSurvivor(state.own))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
   const { state } = x
-  state.own = x.wrote(94, withProbeFirst(state.own, isDue))
+  state.own = x.wrote(95, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2874,7 +2884,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(95, has(keysOf(state.reports), from2))) {
+    if (x.asked(96, has(keysOf(state.reports), from2))) {
       amendHistory(x, from2, job, ending)
     }
   } else {
@@ -2890,21 +2900,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(96, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(97, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:36:53')))
     }
-    if (x.asked(97, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(98, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(98, from2 === self)) {
+      if (x.asked(99, from2 === self)) {
         outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(99, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(100, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(100, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(101, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
-    if (x.asked(101, size(mine) !== 0)) {
+    if (x.asked(102, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h), state.ringProtocol))
     }
   }
@@ -2917,13 +2927,13 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
   state.delays = x.wrote(
-    102,
+    103,
     planned !== null
       ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
       : emptyMap<number, number>(),
   )
   state.barred = x.wrote(
-    103,
+    104,
     given(
       place(x),
       it =>
@@ -2940,10 +2950,10 @@ function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(104, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(105, requests)
-  if (x.asked(106, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(107, false)
+  if (!x.asked(105, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(106, requests)
+  if (x.asked(107, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(108, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -2985,13 +2995,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(108, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(109, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(109, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(110, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:96:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:99:30')))
-  if (x.asked(110, !alive)) {
+  if (x.asked(111, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -3001,12 +3011,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(111, alive || size(over) === 0)) {
+  if (x.asked(112, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(112, node === self)) {
+  if (x.asked(113, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -3017,7 +3027,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    113,
+    114,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:121:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -3032,7 +3042,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(114, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(115, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3041,7 +3051,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(115, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(116, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3055,41 +3065,41 @@ function reportFenced(x: ControllerWork): void {
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(116, emptySet<NodeId>())
+  state.fenced = x.wrote(117, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(117, true)
+  state.deadManFailed = x.wrote(118, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(118, true)
+  state.unfencingFailed = x.wrote(119, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(119, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(120, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(120, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(121, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(121, emptySet<string>())
+  state.doubted = x.wrote(122, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(122, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(123, union(state.doubted, known.doubted))
   }
 }
 
@@ -3097,16 +3107,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(123, plan.doubted)
-  state.exposed = x.wrote(124, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(125, routesOf(state.steps, work))
+  state.doubted = x.wrote(124, plan.doubted)
+  state.exposed = x.wrote(125, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(126, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(126, size(state.doubted) !== 0)
-  state.routes = x.wrote(127, emptyMap<number, Route>())
+  state.exposed = x.wrote(127, size(state.doubted) !== 0)
+  state.routes = x.wrote(128, emptyMap<number, Route>())
 }
 
 /**
@@ -3140,17 +3150,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(128, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(129, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    129,
+    130,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(130, !state.stale)) {
-    state.doubted = x.wrote(131, without(state.doubted, names))
+  if (x.asked(131, !state.stale)) {
+    state.doubted = x.wrote(132, without(state.doubted, names))
   }
 }
 
@@ -3160,9 +3170,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(132, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(133, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    133,
+    134,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3176,14 +3186,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      134,
+      135,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(135, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(136, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(136, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(137, put(state.vacant, ticket, result))
     }
-    if (x.asked(137, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(138, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3193,7 +3203,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    138,
+    139,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3201,7 +3211,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(139, node === self)) {
+  if (x.asked(140, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3209,7 +3219,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(140, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(141, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3235,10 +3245,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(141, !state.quorate)) {
+  if (x.asked(142, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(142, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(143, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3281,7 +3291,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      143,
+      144,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:132:58').name),
     )) {
@@ -3301,7 +3311,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:134:9',
         ),
       })
-    } else if (x.asked(144, has(keysOf(state.reports), n))) {
+    } else if (x.asked(145, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -3316,7 +3326,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(145, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(146, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
@@ -3343,13 +3353,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(146, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(147, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    147,
+    148,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(148, true)
+  state.held = x.wrote(149, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3375,11 +3385,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the cluster has no satellites
-  if (!x.asked(149, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
+  if (!x.asked(150, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    150,
+    151,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
@@ -3400,10 +3410,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(151, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(152, true)
+  if (!x.asked(152, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(153, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(153, self === min(state.members, 'spec/cluster/controller/satellites.mu:61:16'))) {
+  if (x.asked(154, self === min(state.members, 'spec/cluster/controller/satellites.mu:61:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3411,7 +3421,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(154, has(state.remotes, host))) {
+  if (x.asked(155, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:66:54'),
@@ -3428,13 +3438,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(155, node === self)) {
+    if (x.asked(156, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(156, node === self)) return // another node shuts down
+    if (!x.asked(157, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
@@ -3445,8 +3455,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(157, state.exposed)) {
-    if (!x.asked(158, h === place(x))) return // another node leaves
+  if (x.asked(158, state.exposed)) {
+    if (!x.asked(159, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3457,8 +3467,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(159, h === place(x))) return // another node leaves
-  state.released = x.wrote(160, true)
+  if (!x.asked(160, h === place(x))) return // another node leaves
+  state.released = x.wrote(161, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3472,8 +3482,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:54:19').carryover
-  state.time = x.wrote(161, adopted.time)
-  state.locks = x.wrote(162, adopted.locks)
+  state.time = x.wrote(162, adopted.time)
+  state.locks = x.wrote(163, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3482,15 +3492,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(163, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(164, calendarOf(cib) !== null)
+  if (!x.asked(164, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(165, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(165, self === senior(x))) {
+  if (x.asked(166, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3502,11 +3512,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(166, now)
-  state.awaitingTime = x.wrote(167, false)
-  state.locks = x.wrote(168, datedAt(state.locks, now.utc))
+  state.time = x.wrote(167, now)
+  state.awaitingTime = x.wrote(168, false)
+  state.locks = x.wrote(169, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(169, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(170, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3515,7 +3525,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    170,
+    171,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3529,31 +3539,31 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(171, plan.locks)
-  if (x.asked(172, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(172, plan.locks)
+  if (x.asked(173, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(173, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(174, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(174, null)
+  state.nextExpiry = x.wrote(175, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(175, keepsTime(x, node))) {
+  if (x.asked(176, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
   // the result has kept its date
-  if (!x.asked(176, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  if (!x.asked(177, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:141:31'))
   state.postdated = x.wrote(
-    177,
+    178,
     put(
       state.postdated,
       node,
@@ -3578,10 +3588,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:150:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(178, corrected < date)) {
+      if (x.asked(179, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          179,
+          180,
           put(
             state.postdated,
             node,
@@ -3600,23 +3610,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(180, has(state.locks, name2))) {
-    state.locks = x.wrote(181, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(181, has(state.locks, name2))) {
+    state.locks = x.wrote(182, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(182, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(183, dropKeys(state.locks, names))
+  if (!x.asked(183, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(184, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(184, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(185, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3635,11 +3645,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(185, true)
+      state.partial = x.wrote(186, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        186,
+        187,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:24:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3660,10 +3670,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(187, false)
+  state.partial = x.wrote(188, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(188, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(189, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3674,7 +3684,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    189,
+    190,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -3687,7 +3697,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    190,
+    191,
     put(
       state.pausedPromotions,
       name2,
@@ -3699,7 +3709,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(191, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(192, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3727,7 +3737,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
         'spec/cluster/controller/activation.mu:51:9',
       )
     : node
-  if (x.asked(192, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(193, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
@@ -3742,8 +3752,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(193, isGated)) {
-    state.memory = x.wrote(194, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(194, isGated)) {
+    state.memory = x.wrote(195, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3752,7 +3762,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(195, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(196, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3786,7 +3796,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(196, append(state.refusals, action))
+  state.refusals = x.wrote(197, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3799,23 +3809,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    197,
+    198,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:101:44') : 0,
   )
-  state.refusals = x.wrote(198, List.of<RefusedAction>())
+  state.refusals = x.wrote(199, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(199, now)
+  state.memory = x.wrote(200, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    200,
+    201,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3829,20 +3839,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(201, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(202, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(202, nodes)
+  state.neverQuorate = x.wrote(203, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(203, true)
-  state.neverQuorate = x.wrote(204, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(204, true)
+  state.neverQuorate = x.wrote(205, emptySet<NodeId>())
 }
 
 /**
@@ -3852,7 +3862,7 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(205, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(206, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:122:20'),
@@ -3864,15 +3874,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(206, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(207, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    207,
+    208,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(208, target !== node)) {
-    state.roles = x.wrote(209, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(209, target !== node)) {
+    state.roles = x.wrote(210, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3882,14 +3892,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:43:13')
   // the result changes no role
   if (!x.asked(
-    210,
+    211,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:44:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    211,
+    212,
     setRecord(
       state.roles,
       node,
@@ -3908,10 +3918,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(212, history.class !== 'stonith')) {
+      if (x.asked(213, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          213,
+          214,
           setRecord(
             state.roles,
             n,
@@ -3932,25 +3942,25 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(214, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(215, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(215, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(216, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(216, true)
+  state.mayHaveForgotten = x.wrote(217, true)
 }
 
 /** spec/cluster/controller/roles.mu */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(217, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(218, state.ringProtocol >= rolesProtocol)) {
     const reported = mapValues(state.knowledge, known => known.roles)
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
@@ -3973,16 +3983,16 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(218, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(219, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(219, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(220, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    220,
+    221,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(221, false)
+    state.mayHaveForgotten = x.wrote(222, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -3991,14 +4001,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(222, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(223, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(223, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(224, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(224, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(225, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -4018,18 +4028,32 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  if (x.asked(225, state.ringProtocol >= successorsProtocol)) {
-    state.deletions = x.wrote(226, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  if (x.asked(226, state.ringProtocol >= successorsProtocol)) {
+    state.deletions = x.wrote(227, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
   }
-  state.deletions = x.wrote(227, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(228, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
+}
+
+/**
+ * A daemon has inherited a resource that its CIB lacks, and its disk may have missed the change that added it.
+ * (spec/cluster/controller/deletions.mu)
+ */
+function recordStray(x: ControllerWork, job: Job): void {
+  const { state } = x
+  // its deletion is on record
+  if (!x.asked(
+    229,
+    state.ringProtocol >= successorsProtocol && !state.deletions.items.some(one => has(one.operations, job.name)),
+  )) return
+  state.deletions = x.wrote(230, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(228, size(known) !== 0)) {
-    state.deletions = x.wrote(229, union(state.deletions, known))
+  if (x.asked(231, size(known) !== 0)) {
+    state.deletions = x.wrote(232, union(state.deletions, known))
   }
 }
 
@@ -4039,27 +4063,27 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(230, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(233, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.ringProtocol >= deletionProtocol ? state.deletions : emptySet<Deletion>())
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(231, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(234, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    232,
+    235,
     state.ringProtocol < successorsProtocol ||
       !keepKeys(state.replica.cluster.hosts, state.members).values.some(
-        h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:39:62'))
+        h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:47:62'))
       ),
   )) return
   let unprobed: SortedSet<string> = emptySet<string>()
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(233, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(236, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4070,12 +4094,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(234, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(237, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(235, isFallback)) {
+  if (x.asked(238, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4084,7 +4108,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    236,
+    239,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4097,10 +4121,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(237, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(238, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(240, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(241, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      239,
+      242,
       put(
         state.expectedDigests,
         from2,
@@ -4108,7 +4132,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(240, from2)
+    state.dissenter = x.wrote(243, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:47:7'))
@@ -4118,15 +4142,15 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(241, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(242, false)
+  if (x.asked(244, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(245, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(243, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(246, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(244, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(245, true)
+  if (x.asked(247, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(248, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4135,15 +4159,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(246, true)
+    state.planFailed = x.wrote(249, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(247, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(250, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(248, false)
-    if (x.asked(249, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(251, false)
+    if (x.asked(252, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4153,23 +4177,23 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(250, isFallback)
+  state.followsFallback = x.wrote(253, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(251, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(254, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    252,
+    255,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(253, state.phase === 'Acting')) {
+  if (x.asked(256, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4182,7 +4206,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(254, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(257, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4198,14 +4222,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(255, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(256, 'UrgentPlan')
-  state.abandonedFor = x.wrote(257, reason)
-  if (x.asked(258, !has(state.armed, urgency))) {
+  if (!x.asked(258, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(259, 'UrgentPlan')
+  state.abandonedFor = x.wrote(260, reason)
+  if (x.asked(261, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:77:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:78:5'))
-  if (x.asked(259, !has(state.armed, ticketWait))) {
+  if (x.asked(262, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4213,7 +4237,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(260, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(263, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4221,7 +4245,7 @@ function abandonUrgentPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(261, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(264, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
@@ -4236,10 +4260,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    262,
+    265,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(263, 'LostTicket')
+  state.abandonedFor = x.wrote(266, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4247,7 +4271,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    264,
+    267,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4260,10 +4284,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(265, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(266, null)
+  if (x.asked(268, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(269, null)
   }
-  if (x.asked(267, state.planFailed)) {
+  if (x.asked(270, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4277,29 +4301,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(268, true)
-  state.onlyNotified = x.wrote(269, false)
-  state.restarting = x.wrote(270, emptySet<number>())
+  state.stale = x.wrote(271, true)
+  state.onlyNotified = x.wrote(272, false)
+  state.restarting = x.wrote(273, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(271, completing)
+  state.restarting = x.wrote(274, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(272, union(state.lasting, ids))
+  state.lasting = x.wrote(275, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(273, now)
-  state.index = x.wrote(274, indexOf(state.steps))
+  state.steps = x.wrote(276, now)
+  state.index = x.wrote(277, indexOf(state.steps))
 }
 
 /**
@@ -4311,7 +4335,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    275,
+    278,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4319,10 +4343,10 @@ function afterEvent(x: ControllerWork): void {
   }
   resumePlans(x)
   reviewStanding(x)
-  if (x.asked(276, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(279, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(277, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(280, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4332,7 +4356,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(278, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(281, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
@@ -4344,34 +4368,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(279, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(282, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(280, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(281, state.stale)) {
+  if (!x.asked(283, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(284, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(282, !state.held)) return // satellites have yet to report
-  if (!x.asked(283, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(284, state.stale && !underWay(x))) {
+  if (!x.asked(285, !state.held)) return // satellites have yet to report
+  if (!x.asked(286, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(287, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(285, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(288, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(286, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(289, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:117:5')
     computeTransition(x)
   }
-  if (x.asked(287, state.stale)) {
-    state.due = x.wrote(288, emptySet<number>())
-    state.backlog = x.wrote(289, emptyMap<number, List<number>>())
+  if (x.asked(290, state.stale)) {
+    state.due = x.wrote(291, emptySet<number>())
+    state.backlog = x.wrote(292, emptyMap<number, List<number>>())
   }
-  if (!x.asked(290, !state.stale)) return // actions are in flight
+  if (!x.asked(293, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(291, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(294, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:125:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4379,9 +4403,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(292, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(295, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(293, size(absent) >= size(state.members))) {
+    if (x.asked(296, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4409,9 +4433,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(294, emptySet<number>())
+  state.due = x.wrote(297, emptySet<number>())
   if (x.asked(
-    295,
+    298,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4429,8 +4453,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:160:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(296, isFull(x, h))) {
-        state.backlog = x.wrote(297, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(299, isFull(x, h))) {
+        state.backlog = x.wrote(300, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4446,10 +4470,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:169:54'))
-  for (let turn = 0; x.asked(298, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(301, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:169:5')
     if (x.asked(
-      299,
+      302,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:10')) &&
         !valueAt(
           state.steps,
@@ -4462,7 +4486,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    300,
+    303,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4474,21 +4498,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      301,
+      304,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(302, false)
+      state.onlyNotified = x.wrote(305, false)
     }
-    state.due = x.wrote(303, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(306, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      304,
+      307,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:39')),
     )
-    state.steps = x.wrote(305, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(308, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4497,7 +4521,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(306, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(309, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:198:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4532,12 +4556,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(307, planned === null)) {
+  if (x.asked(310, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(308, planned !== null)) return // a member cannot plan
+  if (!x.asked(311, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(309, planned.begins)) {
+    if (x.asked(312, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4557,14 +4581,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(310, emptySet<number>())
-  state.stale = x.wrote(311, false)
-  state.restarting = x.wrote(312, emptySet<number>())
+  state.lasting = x.wrote(313, emptySet<number>())
+  state.stale = x.wrote(314, false)
+  state.restarting = x.wrote(315, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(313, planned)
-  state.index = x.wrote(314, indexOf(state.steps))
-  state.due = x.wrote(315, keysOf(state.steps))
-  state.backlog = x.wrote(316, emptyMap<number, List<number>>())
+  state.steps = x.wrote(316, planned)
+  state.index = x.wrote(317, indexOf(state.steps))
+  state.due = x.wrote(318, keysOf(state.steps))
+  state.backlog = x.wrote(319, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4573,14 +4597,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(317, unabortable(state.steps, work))
+  state.lasting = x.wrote(320, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(318, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(321, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(319, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(322, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4599,24 +4623,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(320, admitted)) return // the gate has refused it
+  if (!x.asked(323, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
-  if (x.asked(321, job.task === taskStart)) {
+  if (x.asked(324, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(322, has(state.remotes, h))) {
+  if (x.asked(325, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(323, route !== null)) {
+  if (x.asked(326, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(324, h === place(x))) {
+  if (x.asked(327, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4637,19 +4661,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:308:59'))
         : false,
   )
-  if (x.asked(325, hostOf(step) === null || unreachable)) {
+  if (x.asked(328, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(326, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(329, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      327,
+      330,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:315:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(328, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(331, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4669,9 +4693,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(329, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(332, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(330, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(333, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4692,12 +4716,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(331, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(334, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(332, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(335, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4713,34 +4737,34 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
 /** spec/cluster/older-protocols/status-reports.mu */
 function sendSeparateMessages(x: ControllerWork, mine: MemberStatus, known: Knowledge): void {
   const { state } = x
-  if (x.asked(333, size(known.doubted) !== 0)) {
+  if (x.asked(336, size(known.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: known.doubted }),
     }))
   }
-  if (x.asked(334, !same(known.carryover, noKnowledge.carryover))) {
+  if (x.asked(337, !same(known.carryover, noKnowledge.carryover))) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CarriedOver$({ kind: 'CarriedOver', ring: state.ring, carryover: known.carryover }),
     }))
   }
-  if (x.asked(335, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
+  if (x.asked(338, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
   }
-  if (x.asked(336, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(339, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: RolesKnown$({ kind: 'RolesKnown', ring: state.ring, report: known.roles }),
     }))
   }
-  if (x.asked(337, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
+  if (x.asked(340, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: known.deletions }),
     }))
   }
-  if (x.asked(338, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(341, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
   x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
@@ -4752,42 +4776,42 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(339, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(342, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, separateKnowledge(x, from2))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(340, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(341, union(state.doubts, resources))
+      if (x.asked(343, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(344, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs3, carryover } = msg
-      if (x.asked(342, same(theirs3, state.ring))) {
-        state.carried = x.wrote(343, put(state.carried, from2, carryover))
+      if (x.asked(345, same(theirs3, state.ring))) {
+        state.carried = x.wrote(346, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs4 } = msg
-      if (x.asked(344, same(theirs4, state.ring))) {
+      if (x.asked(347, same(theirs4, state.ring))) {
         setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs5, report: report2 } = msg
-      if (x.asked(345, same(theirs5, state.ring))) {
-        state.roleReports = x.wrote(346, put(state.roleReports, from2, report2))
+      if (x.asked(348, same(theirs5, state.ring))) {
+        state.roleReports = x.wrote(349, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs6, deletions: known } = msg
-      if (x.asked(347, same(theirs6, state.ring))) {
+      if (x.asked(350, same(theirs6, state.ring))) {
         addDeletions(x, known)
         break matched
       }
@@ -4802,9 +4826,9 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
 /** spec/cluster/older-protocols/status-reports.mu */
 function forgetSeparateMessages(x: ControllerWork): void {
   const { state } = x
-  state.doubts = x.wrote(348, emptySet<string>())
-  state.carried = x.wrote(349, emptyMap<NodeId, Carryover>())
-  state.roleReports = x.wrote(350, emptyMap<NodeId, RoleReport>())
+  state.doubts = x.wrote(351, emptySet<string>())
+  state.carried = x.wrote(352, emptyMap<NodeId, Carryover>())
+  state.roleReports = x.wrote(353, emptyMap<NodeId, RoleReport>())
 }
 
 /**
@@ -4814,7 +4838,7 @@ function forgetSeparateMessages(x: ControllerWork): void {
 function reportDroppedRoles(x: ControllerWork, protocol: number): void {
   const { state } = x
   // no record ceases to count
-  if (!x.asked(351, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
+  if (!x.asked(354, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
   for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
     x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
   }
@@ -5381,381 +5405,384 @@ const sites: readonly Site[] = [
   /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
   /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
   /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 46, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 5, text: 'survived := false', field: 'survived' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 50, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'Some(host) == place()' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 50, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 62, column: 8, text: 'self in nodes' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 83 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 73, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 74, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 82, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 86 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 90, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 91, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 97, column: 8, text: 'Some(h) == place()' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 101, column: 8, text: 'Some(h) == place()' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 101, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 105, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 106, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
-  /* 95 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 14, text: 'from == self' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 100 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine != {}' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 109 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 95, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 100, column: 8, text: 'not alive' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 106, column: 8, text: 'alive or over == {}' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 113, column: 8, text: 'node == self' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 121, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 148, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 128 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 92, column: 8, text: 'not quorate' },
-  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 138, column: 17, text: 'n in keys(reports)' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 143, column: 8, text: 'given.hosts != before.hosts' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 8, text: 'self == min(members)' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'host in remotes' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 65, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 66, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 71, column: 8, text: 'self == senior()' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 97, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 112, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 123, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 126, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 138, column: 8, text: 'keepsTime(node)' },
-  /* 176 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 139, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 142, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 153, column: 12, text: 'corrected < date' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 155, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 165, column: 8, text: 'name in locks' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 165, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 168, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 169, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 175, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 34, text: 'partial := true', field: 'partial' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 24, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 33, column: 5, text: 'partial := false', field: 'partial' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 35, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 189 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 54, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 66, column: 8, text: 'isGated' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 81, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 93, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 102, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 41, text: 'memory := now', field: 'memory' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 109, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 115, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 116, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 121, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 8, text: 'ringProtocol >= successorsProtocol' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 21, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 8, text: 'known != {}' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 31, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 36, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 38, column: 10, text: 'ringProtocol < successorsProtocol or no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 43, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 255 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
-  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
-  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 286 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
-  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
-  /* 289 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 291 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
-  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 296 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 298 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 306 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
-  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
-  /* 308 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 320 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
-  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
-  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
-  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 332 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
-  /* 334 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
-  /* 336 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
-  /* 337 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
-  /* 338 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
-  /* 339 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
-  /* 340 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
-  /* 341 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 342 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
-  /* 343 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 344 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
-  /* 345 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 347 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 349 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 350 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 351 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
-  /* 354 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 358 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
-  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 362 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 366 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 369 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 371 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
-  /* 372 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
-  /* 373 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
-  /* 374 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
-  /* 375 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
-  /* 376 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
-  /* 377 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
-  /* 378 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
-  /* 379 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
-  /* 380 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
-  /* 381 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 382 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
-  /* 383 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
-  /* 384 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
-  /* 385 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
-  /* 386 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
-  /* 387 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
-  /* 388 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
-  /* 389 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
-  /* 390 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
-  /* 391 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 397 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 403 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 404 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node not in online()' },
-  /* 405 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 406 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 42, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 60, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'phase == Acting' },
-  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 69, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 412 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 413 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
-  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 422 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 432 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 434 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
-  /* 436 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
-  /* 439 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 440 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
-  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
-  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 443 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 445 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 40, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 5, text: 'survived := false', field: 'survived' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 49, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 51, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'Some(host) == place()' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 50, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 62, column: 8, text: 'self in nodes' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 73, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 74, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 82, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 90, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 91, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 97, column: 8, text: 'Some(h) == place()' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 101, column: 8, text: 'Some(h) == place()' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 101, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 105, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 106, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 14, text: 'from == self' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 101 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine != {}' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 95, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 100, column: 8, text: 'not alive' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 106, column: 8, text: 'alive or over == {}' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 113, column: 8, text: 'node == self' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 121, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 148, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 92, column: 8, text: 'not quorate' },
+  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 138, column: 17, text: 'n in keys(reports)' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 143, column: 8, text: 'given.hosts != before.hosts' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 8, text: 'self == min(members)' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'host in remotes' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 65, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 66, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 71, column: 8, text: 'self == senior()' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 97, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 112, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 123, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 126, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 138, column: 8, text: 'keepsTime(node)' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 139, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 142, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 153, column: 12, text: 'corrected < date' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 155, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 165, column: 8, text: 'name in locks' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 165, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 168, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 169, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 175, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 34, text: 'partial := true', field: 'partial' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 24, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 33, column: 5, text: 'partial := false', field: 'partial' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 35, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 54, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 66, column: 8, text: 'isGated' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 81, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 93, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 102, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 41, text: 'memory := now', field: 'memory' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 109, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 115, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 116, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 121, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 8, text: 'ringProtocol >= successorsProtocol' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 22, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 28, column: 10, text: 'ringProtocol >= successorsProtocol and no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 34, column: 8, text: 'known != {}' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 34, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 44, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 10, text: 'ringProtocol < successorsProtocol or no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 51, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 258 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
+  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
+  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 289 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 294 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
+  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 301 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 309 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
+  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
+  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 335 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 336 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
+  /* 337 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
+  /* 338 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
+  /* 339 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
+  /* 341 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
+  /* 342 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
+  /* 343 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
+  /* 344 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 345 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 347 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
+  /* 348 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 350 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 352 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 354 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
+  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 363 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
+  /* 364 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 365 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 367 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 368 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 371 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 374 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
+  /* 375 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
+  /* 376 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
+  /* 377 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
+  /* 378 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
+  /* 379 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
+  /* 380 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
+  /* 381 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
+  /* 382 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
+  /* 383 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
+  /* 384 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 385 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
+  /* 386 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
+  /* 387 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
+  /* 388 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
+  /* 389 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
+  /* 390 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
+  /* 391 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
+  /* 392 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
+  /* 393 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
+  /* 394 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
+  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 406 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 407 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node not in online()' },
+  /* 408 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 409 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 42, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 60, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'phase == Acting' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 69, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
+  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 434 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 435 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 436 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
+  /* 439 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
+  /* 442 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
+  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
+  /* 445 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 446 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 447 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 448 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 449 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {

@@ -26,10 +26,10 @@ import {
   without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { contextOf } from '../cluster/gate/limits.ts'
 import { lastAction, mayRun, showsFailure } from '../cluster/history-entries.ts'
-import { nodeHistoryOf } from '../cluster/outcomes.ts'
+import { type Job, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { closureOf, lowerings, relate, stopOrderOf } from '../cluster/planner/stop-order.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { defaultOperationTimeout } from '../cluster/steps.ts'
@@ -108,6 +108,34 @@ export function deletionsBetween(before2: Cib, after: Cib, changed: SortedSet<st
       r3 => has(names, r3.name) && r3.operations.items.some(o => among<string>(o.name, taskStop, taskDemote))
     )
   return hasOptions || relatesResources(deletion) ? setOf<Deletion>([deletion]) : emptySet<Deletion>()
+}
+
+/**
+ * The record of a resource whose addition was lost. That may have been a renaming, so any resource of its agent may be the same service.
+ */
+export function deletionOfStray(job: Job, cib: Cib): SortedSet<Deletion> {
+  const alike = intersect(
+    servicesIn(cib),
+    setOf<string>(
+      cib.resources.items.filter(
+        r => same(List.of<string>(r.class, r.provider, r.type), List.of<string>(job.class, job.provider, job.type))
+      ).map(r => r.name),
+    ),
+  )
+  if (size(alike) === 0 || has(alike, job.name)) {
+    return emptySet<Deletion>()
+  }
+  return setOf<Deletion>(
+    [
+      Deletion$({
+        operations: mapOf<string, List<Operation>>([[job.name, List.of<Operation>()]]),
+        awaits: emptyMap<Lowering, SortedSet<Lowering>>(),
+        created: alike,
+        deferred: emptySet<string>(),
+        tickets: emptySet<string>(),
+      }),
+    ],
+  )
 }
 
 /** A change that deletes a successor may rename it. What it creates then has to wait as the successor did. */
@@ -229,8 +257,8 @@ export function excludedBy(cib: Cib, names: SortedSet<string>): SortedSet<string
   let excluded: SortedSet<string> = emptySet<string>()
   for (const constraint of cib.constraints.items) {
     for (const pair of exclusionsOf(constraint).items) {
-      if (meets(primitivesIn(cib, itemAt(pair, 0, '110:28')), names)) {
-        excluded = union(excluded, primitivesIn(cib, itemAt(pair, 1, '111:50')))
+      if (meets(primitivesIn(cib, itemAt(pair, 0, '119:28')), names)) {
+        excluded = union(excluded, primitivesIn(cib, itemAt(pair, 1, '120:50')))
       }
     }
   }
@@ -261,7 +289,7 @@ export function exclusionsOf(constraint: Constraint): List<List<number>> {
 export function primitivesIn(cib: Cib, entry: number): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(e => has(lineage(cib, e), entry)).map(
-      e => itemAt(cib.resources, e, '127:5').name
+      e => itemAt(cib.resources, e, '136:5').name
     ),
   )
 }

@@ -20,7 +20,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Cause, type Outcome, later } from '../groups/view-filter-messages.ts'
+import { type Cause, type Departure, type Outcome, later } from '../groups/view-filter-messages.ts'
 import {
   type Memory,
   type Report,
@@ -256,11 +256,31 @@ export function viewOf(
   })
 }
 
+/**
+ * Why the processes in `left` are not in the view `coming`. `resigned` holds the nodes whose process has asked to leave.
+ */
+export function departuresFrom(x2: Exchange, coming: View, resigned: SortedSet<NodeId>): SortedMap<NodeId, Departure> {
+  return mapOf<NodeId, Departure>(
+    coming.left.items.map(
+      n => [
+        n,
+        has(resigned, n)
+          ? 'AskedToLeave'
+          : !has(x2.reports, n)
+              ? 'NodeLost'
+              : has(active(x2), n) || valueAt(x2.reports, n, '145:31').standing === 'Evicted'
+                  ? 'WasEvicted'
+                  : 'ProcessEnded',
+      ] as const
+    ),
+  )
+}
+
 /** Why the process of `node` is evicted, if it is. */
 export function whyNot(x2: Exchange, node: NodeId): Cause {
   return !has(active(x2), node)
     ? 'WasNotSteady'
-    : x2.named !== null ? 'WasNotNamed' : isBehind(x2, min(partOf(x2, node), '144:23')) ? 'WasBehind' : 'WasNotSteady'
+    : x2.named !== null ? 'WasNotNamed' : isBehind(x2, min(partOf(x2, node), '154:23')) ? 'WasBehind' : 'WasNotSteady'
 }
 
 /**
@@ -276,7 +296,7 @@ export function mustDiscard(own: View | null, coming: View, cause: Cause): boole
 export function supersededBy(x2: Exchange, coming: View): SortedSet<NodeId> {
   return only(
     without(active(x2), keysOf(coming.members)),
-    n => !mustDiscard(valueAt(x2.reports, n, '156:71').view, coming, whyNot(x2, n)),
+    n => !mustDiscard(valueAt(x2.reports, n, '166:71').view, coming, whyNot(x2, n)),
   )
 }
 

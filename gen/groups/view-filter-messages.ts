@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../src/core/machine.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import type { List, Rec, SortedSet } from '../../src/core/value.ts'
+import type { List, Rec, SortedMap, SortedSet } from '../../src/core/value.ts'
 import {
   type GroupMessage,
   GroupMessageShape,
@@ -31,6 +31,9 @@ export type Outcome =
 
 /** Why a dirty process is evicted. */
 export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
+
+/** Why a process is no longer a member. Only after `NodeLost` may it still act without knowing that. */
+export type Departure = 'AskedToLeave' | 'ProcessEnded' | 'WasEvicted' | 'NodeLost'
 
 /** `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it. */
 export type FilterSend = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage; readonly group: string }
@@ -64,7 +67,7 @@ export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string; r
 /**
  * From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
  */
-export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup'; readonly group: string }
+export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup'; readonly group: string; readonly asked: boolean }
 
 export type RejoinWithState = Rec & { readonly kind: 'Returns'; readonly known: ViewId; readonly group: string }
 
@@ -103,12 +106,18 @@ export type Event =
 
 export type Position = Rec & { readonly at: Stamp; readonly position: number }
 
-/** To the process: a membership event, numbered in one order across all sources: from 1 within each exchange. */
+/**
+ * To the process: a membership event, numbered in one order across all sources: from 1 within each exchange. `departures` explains
+ * the `left` of an installed view. `down` holds the absent nodes that are known to be fenced or shut down, and `QuorumIs` is repeated
+ * when there are more.
+ */
 export type Published = Rec & {
   readonly kind: 'Published'
   readonly position: Position
   readonly event: Event
   readonly group: string
+  readonly departures: SortedMap<NodeId, Departure>
+  readonly down: SortedSet<NodeId>
 }
 
 /** For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part. */
@@ -148,6 +157,17 @@ export const CauseShape: EnumShape = {
   kind: 'enum',
   name: 'Cause',
   cases: [{ name: 'WasBehind', fields: [] }, { name: 'WasNotSteady', fields: [] }, { name: 'WasNotNamed', fields: [] }],
+}
+
+export const DepartureShape: EnumShape = {
+  kind: 'enum',
+  name: 'Departure',
+  cases: [
+    { name: 'AskedToLeave', fields: [] },
+    { name: 'ProcessEnded', fields: [] },
+    { name: 'WasEvicted', fields: [] },
+    { name: 'NodeLost', fields: [] },
+  ],
 }
 
 export const FilterSendShape: RecordShape = {
@@ -203,7 +223,7 @@ export const LeaveGroupShape: RecordShape = {
   kind: 'record',
   name: 'LeaveGroup',
   tag: true,
-  fields: [{ name: 'group', shape: { kind: 'text' } }],
+  fields: [{ name: 'group', shape: { kind: 'text' } }, { name: 'asked', shape: { kind: 'bool' } }],
 }
 
 export const RejoinWithStateShape: RecordShape = {
@@ -292,6 +312,8 @@ export const PublishedShape: RecordShape = {
     { name: 'position', shape: PositionShape },
     { name: 'event', shape: EventShape },
     { name: 'group', shape: { kind: 'text' } },
+    { name: 'departures', shape: { kind: 'map', key: { kind: 'node' }, of: DepartureShape } },
+    { name: 'down', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
 }
 

@@ -50,6 +50,7 @@ export type Filter = Rec & {
   readonly company: SortedSet<NodeId>
   readonly steady: boolean
   readonly pending: List<string>
+  readonly resigned: SortedSet<NodeId>
   readonly position: number
 }
 
@@ -95,6 +96,7 @@ export const FilterShape: RecordShape = {
     { name: 'company', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'steady', shape: { kind: 'bool' } },
     { name: 'pending', shape: { kind: 'list', of: { kind: 'text' } } },
+    { name: 'resigned', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'position', shape: { kind: 'int' } },
   ],
 }
@@ -118,6 +120,7 @@ const Filter$ = maker<Filter>(
   'company',
   'steady',
   'pending',
+  'resigned',
   'position',
 )
 
@@ -137,6 +140,7 @@ export function newFilter(ring: Ring, standing: Standing): Filter {
     company: emptySet<NodeId>(),
     steady: false,
     pending: List.of<string>(),
+    resigned: emptySet<NodeId>(),
     position: 0,
   })
 }

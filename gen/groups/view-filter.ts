@@ -38,6 +38,7 @@ import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from 
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
   type Exchange,
+  departuresFrom,
   foreignTo,
   idOf,
   isEligible,
@@ -48,6 +49,7 @@ import {
 } from '../groups/view-filter-decision.ts'
 import {
   type Cause,
+  type Departure,
   type Dropped,
   DroppedShape,
   type EarlyQuorum,
@@ -125,7 +127,7 @@ import {
  * and a *stamp* is a ring id with a round number.
  *
  * Messages. Filters multicast `GroupMessage`s: `State` (a node's report), `Ready` (the next view is stored), `Named` (an
- * administrator's choice of part), `Down` (fenced nodes), `Enters`, `Leaves` and `App` (application data). The signals are declared in
+ * administrator's choice of part), `Down` (fenced nodes), `Enters`, `Resigns`, `Leaves` and `App` (application data). The signals are declared in
  * `groups/view-filter-messages`.
  *
  * Each group has a `Filter` of its own. A normal run:
@@ -167,16 +169,18 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Enters$ = maker<GroupMessage>('kind')
 const FilterSend$ = maker<FilterSend>('kind', 'message', 'group')
 const View$ = maker<View>('id', 'members', 'joined', 'left')
+const Resigns$ = maker<GroupMessage>('kind', 'incarnation')
 const Leaves$ = maker<GroupMessage>('kind', 'incarnation')
 const App$ = maker<GroupMessage>('kind', 'view', 'body')
 const Dropped$ = maker<Dropped>('kind', 'bodies', 'group')
 const Ready$ = maker<GroupMessage>('kind', 'at')
 const EarlyQuorum$ = maker<EarlyQuorum>('ring', 'quorate')
+const QuorumIs$ = maker<Event>('kind', 'quorate')
 const Named$ = maker<GroupMessage>('kind', 'at', 'winner')
 const Gone$ = maker<Gone>('kind', 'group')
 const Received$ = maker<Received>('kind', 'view', 'body', 'from', 'group')
 const Position$ = maker<Position>('at', 'position')
-const Published$ = maker<Published>('kind', 'position', 'event', 'group')
+const Published$ = maker<Published>('kind', 'position', 'event', 'group', 'departures', 'down')
 const Reporting$ = maker<FilterStage>('kind')
 const Exchange$ = maker<Exchange>('at', 'reports', 'named', 'down', 'witnessed')
 const Report$ = maker<Report>('at', 'incarnation', 'standing', 'view', 'company', 'memory', 'quorate', 'steady')
@@ -193,7 +197,6 @@ const Installs$ = maker<Event>('kind', 'view')
 const Evicts$ = maker<Event>('kind', 'view', 'cause')
 const Stamp$ = maker<Stamp>('ring', 'round')
 const Nodes$ = maker<Event>('kind', 'members')
-const QuorumIs$ = maker<Event>('kind', 'quorate')
 const Running$ = maker<FilterStage>('kind', 'id', 'nodes', 'superseded')
 const Ringless$ = maker<FilterStage>('kind')
 
@@ -328,10 +331,10 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
 function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
   const { state } = x
   open(x, group)
-  if (!x.asked(57, has(state.filters, group))) return x.refuse(57) // this node does not take part in the group
-  state.incarnation = x.wrote(58, int(state.incarnation + 1, 'spec/groups/view-filter-process.mu:13:20'))
+  if (!x.asked(61, has(state.filters, group))) return x.refuse(61) // this node does not take part in the group
+  state.incarnation = x.wrote(62, int(state.incarnation + 1, 'spec/groups/view-filter-process.mu:13:20'))
   state.filters = x.wrote(
-    59,
+    63,
     put(
       state.filters,
       group,
@@ -355,15 +358,15 @@ function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
 function onRejoinWithState(x: ViewFilterWork, { known: id, group }: RejoinWithState): void {
   const { self, state } = x
   open(x, group)
-  if (!x.asked(60, get(state.filters, group) !== null)) return x.refuse(60) // only a process that left can rejoin
+  if (!x.asked(64, get(state.filters, group) !== null)) return x.refuse(64) // only a process that left can rejoin
   const f = get(state.filters, group)
   if (f !== null) {
-    if (!x.asked(61, f.standing === 'Left')) return x.refuse(61) // only a process that left can rejoin
+    if (!x.asked(65, f.standing === 'Left')) return x.refuse(65) // only a process that left can rejoin
     const own = same(idOf(f.view), id)
       ? f.view
       : View$({ id, members: emptyMap<NodeId, number>(), joined: emptySet<NodeId>(), left: emptySet<NodeId>() })
     state.filters = x.wrote(
-      62,
+      66,
       put(
         state.filters,
         group,
@@ -373,7 +376,7 @@ function onRejoinWithState(x: ViewFilterWork, { known: id, group }: RejoinWithSt
     const m = memoryOf(x, group)
     matched: {
       if (m !== null) {
-        if (x.asked(63, later(m.view, id))) {
+        if (x.asked(67, later(m.view, id))) {
           remember(x, group, alter(m, { included: false }))
           break matched
         }
@@ -387,12 +390,15 @@ function onRejoinWithState(x: ViewFilterWork, { known: id, group }: RejoinWithSt
 }
 
 /** spec/groups/view-filter-process.mu */
-function onLeaveGroup(x: ViewFilterWork, { group }: LeaveGroup): void {
+function onLeaveGroup(x: ViewFilterWork, { group, asked }: LeaveGroup): void {
   const { state } = x
-  if (!x.asked(64, get(state.filters, group) !== null)) return x.refuse(64) // it is not in the group
+  if (!x.asked(68, get(state.filters, group) !== null)) return x.refuse(68) // it is not in the group
   const f = get(state.filters, group)
   if (f !== null) {
-    if (!x.asked(65, among<Standing>(f.standing, 'Clean', 'Active'))) return x.refuse(65) // it is not in the group
+    if (!x.asked(69, among<Standing>(f.standing, 'Clean', 'Active'))) return x.refuse(69) // it is not in the group
+    if (x.asked(70, asked)) {
+      x.emit(FilterSend$({ kind: 'Cast', message: Resigns$({ kind: 'Resigns', incarnation: f.incarnation }), group }))
+    }
     x.emit(FilterSend$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: f.incarnation }), group }))
   } else {}
 }
@@ -403,21 +409,21 @@ function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
   const f = get(state.filters, group)
   matched: {
     if (f !== null) {
-      if (x.asked(66, among<Standing>(f.standing, 'Clean', 'Active'))) {
+      if (x.asked(71, among<Standing>(f.standing, 'Clean', 'Active'))) {
         state.filters = x.wrote(
-          67,
+          72,
           put(
             state.filters,
             group,
-            alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:54:7'), {
+            alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:55:7'), {
               pending: append(f.pending, body2),
             }),
           ),
         )
-        if (!x.asked(68, f.view !== null)) return x.refuse(68) // it waits for the next view
+        if (!x.asked(73, f.view !== null)) return x.refuse(73) // it waits for the next view
         const v = f.view
         if (v !== null) {
-          if (!x.asked(69, isInView(f) && !state.closing)) return x.refuse(69) // it waits for the next view
+          if (!x.asked(74, isInView(f) && !state.closing)) return x.refuse(74) // it waits for the next view
           x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }), group }))
         } else {}
         break matched
@@ -433,33 +439,33 @@ function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
 function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   const { state } = x
   // another machine waits for it
-  if (!x.asked(70, owner === 'ViewFilter' && size(state.unsavedViews) !== 0)) return x.refuse(70)
-  const saved = itemAt(state.unsavedViews, 0, '208:17')
-  state.unsavedViews = x.wrote(71, drop(state.unsavedViews, 1))
-  if (!x.asked(72, get(state.filters, saved.group) !== null)) return x.refuse(72) // another exchange has begun
+  if (!x.asked(75, owner === 'ViewFilter' && size(state.unsavedViews) !== 0)) return x.refuse(75)
+  const saved = itemAt(state.unsavedViews, 0, '211:17')
+  state.unsavedViews = x.wrote(76, drop(state.unsavedViews, 1))
+  if (!x.asked(77, get(state.filters, saved.group) !== null)) return x.refuse(77) // another exchange has begun
   const f = get(state.filters, saved.group)
   if (f !== null) {
-    if (!x.asked(73, same(f.exchange.at, saved.at))) return x.refuse(73) // another exchange has begun
+    if (!x.asked(78, same(f.exchange.at, saved.at))) return x.refuse(78) // another exchange has begun
     x.emit(FilterSend$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: saved.at }), group: saved.group }))
   } else {}
 }
 
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
-  if (!x.asked(74, config.enabled || config.opens)) return x.refuse(74) // this node has no group with views
-  state.incarnation = x.wrote(75, int(state.incarnation + 1, '233:20'))
-  if (x.asked(76, config.enabled)) {
+  if (!x.asked(79, config.enabled || config.opens)) return x.refuse(79) // this node has no group with views
+  state.incarnation = x.wrote(80, int(state.incarnation + 1, '237:20'))
+  if (x.asked(81, config.enabled)) {
     state.filters = x.wrote(
-      77,
-      put(state.filters, '', alter(valueAt(state.filters, '', '234:25'), { incarnation: state.incarnation })),
+      82,
+      put(state.filters, '', alter(valueAt(state.filters, '', '238:25'), { incarnation: state.incarnation })),
     )
   }
   const m = state.memory
   matched: {
     if (m !== null) {
-      if (x.asked(78, state.memoryOwner !== '')) {
-        state.memories = x.wrote(79, put(state.memories, state.memoryOwner, m))
-        state.memory = x.wrote(80, null)
+      if (x.asked(83, state.memoryOwner !== '')) {
+        state.memories = x.wrote(84, put(state.memories, state.memoryOwner, m))
+        state.memory = x.wrote(85, null)
         break matched
       }
     }
@@ -467,24 +473,24 @@ function onStart(x: ViewFilterWork): void {
       break matched
     }
   }
-  if (x.asked(81, has(state.memories, config.firstName))) {
-    state.memory = x.wrote(82, valueAt(state.memories, config.firstName, '239:54'))
+  if (x.asked(86, has(state.memories, config.firstName))) {
+    state.memory = x.wrote(87, valueAt(state.memories, config.firstName, '243:54'))
   }
-  state.memories = x.wrote(83, dropKeys(state.memories, setOf<string>([config.firstName])))
-  state.memoryOwner = x.wrote(84, config.firstName)
+  state.memories = x.wrote(88, dropKeys(state.memories, setOf<string>([config.firstName])))
+  state.memoryOwner = x.wrote(89, config.firstName)
 }
 
 function onFilterTransitional(x: ViewFilterWork, { members: along }: FilterTransitional): void {
   const { config, self, state } = x
-  if (!x.asked(85, config.enabled || config.opens)) return x.refuse(85) // this node has no group with views
-  state.closing = x.wrote(86, true)
+  if (!x.asked(90, config.enabled || config.opens)) return x.refuse(90) // this node has no group with views
+  state.closing = x.wrote(91, true)
   for (const [group, f] of pairs(state.filters)) {
     state.filters = x.wrote(
-      87,
+      92,
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '263:31'), {
+        alter(valueAt(state.filters, group, '267:31'), {
           company: intersect(f.company, union(along, setOf<NodeId>([self]))),
         }),
       ),
@@ -494,25 +500,25 @@ function onFilterTransitional(x: ViewFilterWork, { members: along }: FilterTrans
 
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
-  if (!x.asked(88, config.enabled || config.opens)) return x.refuse(88) // this node has no group with views
+  if (!x.asked(93, config.enabled || config.opens)) return x.refuse(93) // this node has no group with views
   state.filters = x.wrote(
-    89,
+    94,
     mapOf<string, Filter>(
       pairs(state.filters).filter(([group, f]) => group === '' || f.standing !== 'Left').map(
         ([group, f]) => [group, alter(f, { steady: f.steady && state.verdict === true })] as const
       ),
     ),
   )
-  state.filterRing = x.wrote(90, ring)
-  state.ringNodes = x.wrote(91, installed)
-  state.members = x.wrote(92, intersect(installed, config.participants ?? installed))
-  state.closing = x.wrote(93, false)
-  state.downNodes = x.wrote(94, emptySet<NodeId>())
-  state.verdict = x.wrote(95, null)
+  state.filterRing = x.wrote(95, ring)
+  state.ringNodes = x.wrote(96, installed)
+  state.members = x.wrote(97, intersect(installed, config.participants ?? installed))
+  state.closing = x.wrote(98, false)
+  state.downNodes = x.wrote(99, emptySet<NodeId>())
+  state.verdict = x.wrote(100, null)
   const result = state.early
   matched: {
     if (result !== null) {
-      if (x.asked(96, same(result.ring, ring))) {
+      if (x.asked(101, same(result.ring, ring))) {
         recordQuorum(x, result.quorate)
         break matched
       }
@@ -528,13 +534,13 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
 
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
-  state.early = x.wrote(97, EarlyQuorum$({ ring, quorate }))
-  if (!x.asked(98, same(ring, state.filterRing))) return x.refuse(98) // of another ring
+  state.early = x.wrote(102, EarlyQuorum$({ ring, quorate }))
+  if (!x.asked(103, same(ring, state.filterRing))) return x.refuse(103) // of another ring
   const before2 = state.verdict
   recordQuorum(x, quorate)
   for (const group of keysOf(state.filters).items) {
     noteQuorum(x, group, state.verdict === true)
-    if (x.asked(99, state.verdict !== before2 && isUndecided(x, group))) {
+    if (x.asked(104, state.verdict !== before2 && isUndecided(x, group))) {
       report(x, group)
     }
   }
@@ -542,37 +548,41 @@ function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
 
 function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
   const { config, state } = x
-  // no group waits for these nodes
+  // no group can wait for these nodes
   if (!x.asked(
-    100,
-    !config.uniqueQuorum && !subset(without(nodes, state.ringNodes), state.downNodes),
-  )) return x.refuse(100)
-  state.downNodes = x.wrote(101, union(state.downNodes, without(nodes, state.ringNodes)))
+    105,
+    (config.enabled || config.opens) && !subset(without(nodes, state.ringNodes), state.downNodes),
+  )) return x.refuse(105)
+  state.downNodes = x.wrote(106, union(state.downNodes, without(nodes, state.ringNodes)))
   for (const group of keysOf(state.filters).items) {
+    const quorate = state.verdict
+    if (quorate !== null) {
+      publish(x, group, QuorumIs$({ kind: 'QuorumIs', quorate }))
+    } else {}
     reportDown(x, group)
   }
 }
 
 function onNameWinner(x: ViewFilterWork, { winner: who, group }: NameWinner): void {
   const { state } = x
-  if (!x.asked(102, get(state.filters, group) !== null)) return x.refuse(102) // nothing is blocked here
+  if (!x.asked(107, get(state.filters, group) !== null)) return x.refuse(107) // nothing is blocked here
   const f = get(state.filters, group)
   if (f !== null) {
     // nothing is blocked here
-    if (!x.asked(103, f.stage.kind === 'Halted' || size(contenders(f.stage)) !== 0)) return x.refuse(103)
+    if (!x.asked(108, f.stage.kind === 'Halted' || size(contenders(f.stage)) !== 0)) return x.refuse(108)
     // the named node has no state to continue from
-    if (!x.asked(104, isEligible(f.exchange, who) || has(contenders(f.stage), who))) return x.refuse(104)
+    if (!x.asked(109, isEligible(f.exchange, who) || has(contenders(f.stage), who))) return x.refuse(109)
     x.emit(FilterSend$({ kind: 'Cast', message: Named$({ kind: 'Named', at: f.exchange.at, winner: who }), group }))
   } else {}
 }
 
 function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: FilterDeliver): void {
   const { self, state } = x
-  if (!x.asked(105, takesPart(x, peer))) return x.refuse(105) // the sender is not a participant
-  if (x.asked(106, size(state.filters) < int(2 * mostViewGroups, '336:24'))) {
+  if (!x.asked(110, takesPart(x, peer))) return x.refuse(110) // the sender is not a participant
+  if (x.asked(111, size(state.filters) < int(2 * mostViewGroups, '344:24'))) {
     open(x, group)
   }
-  if (!x.asked(107, has(state.filters, group))) return x.refuse(107) // this node does not take part in the group
+  if (!x.asked(112, has(state.filters, group))) return x.refuse(112) // this node does not take part in the group
   if (message.kind === 'State') {
     const { report: r } = message
     receiveReport(x, group, peer, r)
@@ -587,9 +597,12 @@ function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: Filt
     receiveDown(x, group, stamp3, nodes, witnessed)
   } else if (message.kind === 'Enters') {
     nextRound(x, group, null)
-  } else if (message.kind === 'Leaves') {
+  } else if (message.kind === 'Resigns') {
     const { incarnation: which } = message
-    if (x.asked(108, peer === self && which === valueAt(state.filters, group, '345:38').incarnation)) {
+    noteResignation(x, group, peer, which)
+  } else if (message.kind === 'Leaves') {
+    const { incarnation: which2 } = message
+    if (x.asked(113, peer === self && which2 === valueAt(state.filters, group, '354:38').incarnation)) {
       completeLeave(x, group)
     }
     nextRound(x, group, null)
@@ -605,13 +618,13 @@ function onFilterDeliver(x: ViewFilterWork, { message, from: peer, group }: Filt
  */
 function completeLeave(x: ViewFilterWork, group: string): void {
   const { state } = x
-  if (x.asked(0, valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:45:8').standing !== 'Evicted')) {
+  if (x.asked(0, valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:46:8').standing !== 'Evicted')) {
     state.filters = x.wrote(
       1,
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:46:7'), { standing: 'Left' }),
+        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:47:7'), { standing: 'Left' }),
       ),
     )
     dropPending(x, group)
@@ -622,7 +635,7 @@ function completeLeave(x: ViewFilterWork, group: string): void {
 /** spec/groups/view-filter-process.mu */
 function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
-  const f = valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:63:13')
+  const f = valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:64:13')
   if (!x.asked(2, isInView(f))) return // no view is open
   if (!x.asked(3, same(idOf(f.view), id))) return // sent in another view
   if (x.asked(4, peer === self)) {
@@ -631,7 +644,7 @@ function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: View
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:66:23'), {
+        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:67:23'), {
           pending: drop(f.pending, 1),
         }),
       ),
@@ -643,10 +656,10 @@ function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: View
 /** Reports the pending messages as dropped. (spec/groups/view-filter-process.mu) */
 function dropPending(x: ViewFilterWork, group: string): void {
   const { state } = x
-  if (x.asked(6, size(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:72:8').pending) !== 0)) {
+  if (x.asked(6, size(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:73:8').pending) !== 0)) {
     x.emit(Dropped$({
       kind: 'Dropped',
-      bodies: valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:72:60').pending,
+      bodies: valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:73:60').pending,
       group,
     }))
   }
@@ -655,14 +668,14 @@ function dropPending(x: ViewFilterWork, group: string): void {
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:73:5'), { pending: List.of<string>() }),
+      alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:74:5'), { pending: List.of<string>() }),
     ),
   )
 }
 
 function enter(x: ViewFilterWork, group: string, stage: FilterStage): void {
   const { state } = x
-  state.filters = x.wrote(8, put(state.filters, group, alter(valueAt(state.filters, group, '127:5'), { stage })))
+  state.filters = x.wrote(8, put(state.filters, group, alter(valueAt(state.filters, group, '128:5'), { stage })))
   if (!x.asked(9, group === '')) return // it is a further group
   if (stage.kind === 'Reporting') {
     x.become(10, 'Exchanging')
@@ -685,26 +698,26 @@ function remember(x: ViewFilterWork, group: string, latest: Memory): void {
 }
 
 function publish(x: ViewFilterWork, group: string, event: Event): void {
+  publishWith(x, group, event, emptyMap<NodeId, Departure>())
+}
+
+function publishWith(x: ViewFilterWork, group: string, event: Event, departures: SortedMap<NodeId, Departure>): void {
   const { state } = x
   state.filters = x.wrote(
     17,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '147:5'), {
-        position: int(valueAt(state.filters, group, '147:32').position + 1, '147:32'),
+      alter(valueAt(state.filters, group, '149:5'), {
+        position: int(valueAt(state.filters, group, '149:32').position + 1, '149:32'),
       }),
     ),
   )
-  x.emit(Published$({
-    kind: 'Published',
-    position: Position$({
-      at: valueAt(state.filters, group, '148:43').exchange.at,
-      position: valueAt(state.filters, group, '148:81').position,
-    }),
-    event,
-    group,
-  }))
+  const position = Position$({
+    at: valueAt(state.filters, group, '150:33').exchange.at,
+    position: valueAt(state.filters, group, '150:71').position,
+  })
+  x.emit(Published$({ kind: 'Published', position, event, group, departures, down: state.downNodes }))
 }
 
 /** Starts an exchange, and discards the messages of the previous one. */
@@ -716,9 +729,9 @@ function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): 
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '154:5'), {
+      alter(valueAt(state.filters, group, '157:5'), {
         exchange: Exchange$({
-          at: valueAt(state.filters, group, '154:45').exchange.at,
+          at: valueAt(state.filters, group, '157:45').exchange.at,
           reports: emptyMap<NodeId, Report>(),
           named,
           down: emptySet<NodeId>(),
@@ -740,16 +753,16 @@ function nextRound(x: ViewFilterWork, group: string, named: NodeId | null): void
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '162:5'), {
-        exchange: alter(valueAt(state.filters, group, '162:5').exchange, {
-          at: alter(valueAt(state.filters, group, '162:5').exchange.at, {
-            round: int(valueAt(state.filters, group, '162:41').exchange.at.round + 1, '162:41'),
+      alter(valueAt(state.filters, group, '165:5'), {
+        exchange: alter(valueAt(state.filters, group, '165:5').exchange, {
+          at: alter(valueAt(state.filters, group, '165:5').exchange.at, {
+            round: int(valueAt(state.filters, group, '165:41').exchange.at.round + 1, '165:41'),
           }),
         }),
       }),
     ),
   )
-  state.filters = x.wrote(21, put(state.filters, group, alter(valueAt(state.filters, group, '163:5'), { position: 0 })))
+  state.filters = x.wrote(21, put(state.filters, group, alter(valueAt(state.filters, group, '166:5'), { position: 0 })))
   startExchange(x, group, named)
 }
 
@@ -759,7 +772,7 @@ function report(x: ViewFilterWork, group: string): void {
   if (!x.asked(22, state.verdict !== null)) return // the ring's quorum is not known yet
   const quorate = state.verdict
   if (quorate !== null) {
-    const f = valueAt(state.filters, group, '170:13')
+    const f = valueAt(state.filters, group, '173:13')
     const mine = Report$({
       at: f.exchange.at,
       incarnation: f.incarnation,
@@ -775,14 +788,14 @@ function report(x: ViewFilterWork, group: string): void {
 }
 
 function reportDown(x: ViewFilterWork, group: string): void {
-  const { state } = x
+  const { config, state } = x
   // no decision depends on an absent node
-  if (!x.asked(23, size(state.downNodes) !== 0 && isUndecided(x, group))) return
+  if (!x.asked(23, !config.uniqueQuorum && size(state.downNodes) !== 0 && isUndecided(x, group))) return
   x.emit(FilterSend$({
     kind: 'Cast',
     message: Down$({
       kind: 'Down',
-      at: valueAt(state.filters, group, '177:35').exchange.at,
+      at: valueAt(state.filters, group, '180:35').exchange.at,
       nodes: state.downNodes,
       witnessed: has(state.witnessedGroups, group),
     }),
@@ -793,13 +806,13 @@ function reportDown(x: ViewFilterWork, group: string): void {
 /** Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors. */
 function decideExchange(x: ViewFilterWork, group: string): void {
   const { config, self, state } = x
-  const x2 = valueAt(state.filters, group, '182:13').exchange
+  const x2 = valueAt(state.filters, group, '185:13').exchange
   if (!x.asked(24, subset(state.members, keysOf(x2.reports)))) return // some members have not reported
   x.emit(ExchangeDecided$({ kind: 'Judged', at: x2.at, foreign: foreignTo(x2, self), group }))
   const it = outcomeOf(x2, config.uniqueQuorum)
   if (it.kind === 'Waits') {
     const { reason: why } = it
-    if (x.asked(25, !same(valueAt(state.filters, group, '187:12').stage, Halted$({ kind: 'Halted', reason: why })))) {
+    if (x.asked(25, !same(valueAt(state.filters, group, '190:12').stage, Halted$({ kind: 'Halted', reason: why })))) {
       publish(x, group, Blocks$({ kind: 'Blocks', reason: why }))
     }
     enter(x, group, Halted$({ kind: 'Halted', reason: why }))
@@ -821,7 +834,7 @@ function decideExchange(x: ViewFilterWork, group: string): void {
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '192:9'), {
+        alter(valueAt(state.filters, group, '195:9'), {
           exchange: Exchange$({
             at: x2.at,
             reports: x2.reports,
@@ -832,7 +845,7 @@ function decideExchange(x: ViewFilterWork, group: string): void {
         }),
       ),
     )
-    const included = get(coming.members, self) === valueAt(state.filters, group, '193:58').incarnation
+    const included = get(coming.members, self) === valueAt(state.filters, group, '196:58').incarnation
     remember(x, group, Memory$({ view: coming.id, members: keysOf(coming.members), included }))
     if (x.asked(27, !config.uniqueQuorum)) {
       state.witnessedGroups = x.wrote(28, union(state.witnessedGroups, setOf<string>([group])))
@@ -846,30 +859,40 @@ function decideExchange(x: ViewFilterWork, group: string): void {
   }
 }
 
-function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: Cause): void {
+function installOrEvict(
+  x: ViewFilterWork,
+  group: string,
+  coming: View,
+  cause: Cause,
+  departures: SortedMap<NodeId, Departure>,
+): void {
   const { self, state } = x
-  const f = valueAt(state.filters, group, '215:13')
-  if (x.asked(31, get(coming.members, self) === f.incarnation)) {
+  state.filters = x.wrote(
+    31,
+    put(state.filters, group, alter(valueAt(state.filters, group, '218:5'), { resigned: emptySet<NodeId>() })),
+  )
+  const f = valueAt(state.filters, group, '219:13')
+  if (x.asked(32, get(coming.members, self) === f.incarnation)) {
     state.filters = x.wrote(
-      32,
+      33,
       put(
         state.filters,
         group,
         alter(f, { view: coming, standing: 'Active', company: state.members, steady: state.verdict === true }),
       ),
     )
-    publish(x, group, Installs$({ kind: 'Installs', view: coming }))
+    publishWith(x, group, Installs$({ kind: 'Installs', view: coming }), departures)
     for (const body2 of f.pending.items) {
       x.emit(FilterSend$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }), group }))
     }
-  } else if (x.asked(33, f.standing === 'Active' && mustDiscard(f.view, coming, cause))) {
+  } else if (x.asked(34, f.standing === 'Active' && mustDiscard(f.view, coming, cause))) {
     state.filters = x.wrote(
-      34,
-      put(state.filters, group, alter(valueAt(state.filters, group, '221:7'), { standing: 'Evicted' })),
+      35,
+      put(state.filters, group, alter(valueAt(state.filters, group, '225:7'), { standing: 'Evicted' })),
     )
     publish(x, group, Evicts$({ kind: 'Evicts', view: coming, cause }))
     dropPending(x, group)
-  } else if (x.asked(35, f.standing === 'Active')) {
+  } else if (x.asked(36, f.standing === 'Active')) {
     publish(x, group, Blocks$({ kind: 'Blocks', reason: 'Superseded' }))
   }
 }
@@ -878,12 +901,12 @@ function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: C
 function open(x: ViewFilterWork, group: string): void {
   const { config, state } = x
   // the group is known, or cannot be opened
-  if (!x.asked(36, !has(state.filters, group) && group !== '' && config.opens)) return
+  if (!x.asked(37, !has(state.filters, group) && group !== '' && config.opens)) return
   state.filters = x.wrote(
-    37,
+    38,
     put(state.filters, group, alter(newFilter(state.filterRing, 'Left'), { incarnation: state.incarnation })),
   )
-  if (x.asked(38, size(state.members) !== 0)) {
+  if (x.asked(39, size(state.members) !== 0)) {
     beginRing(x, group)
   }
 }
@@ -891,18 +914,18 @@ function open(x: ViewFilterWork, group: string): void {
 function beginRing(x: ViewFilterWork, group: string): void {
   const { state } = x
   state.filters = x.wrote(
-    39,
+    40,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '252:5'), {
-        exchange: alter(valueAt(state.filters, group, '252:5').exchange, {
+      alter(valueAt(state.filters, group, '256:5'), {
+        exchange: alter(valueAt(state.filters, group, '256:5').exchange, {
           at: Stamp$({ ring: state.filterRing, round: 0 }),
         }),
       }),
     ),
   )
-  state.filters = x.wrote(40, put(state.filters, group, alter(valueAt(state.filters, group, '253:5'), { position: 0 })))
+  state.filters = x.wrote(41, put(state.filters, group, alter(valueAt(state.filters, group, '257:5'), { position: 0 })))
   publish(x, group, Nodes$({ kind: 'Nodes', members: state.ringNodes }))
   const quorate = state.verdict
   if (quorate !== null) {
@@ -913,38 +936,58 @@ function beginRing(x: ViewFilterWork, group: string): void {
 
 function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
   const { state } = x
-  state.verdict = x.wrote(41, ringQuorate && mostTakePart(x))
-  state.early = x.wrote(42, null)
+  state.verdict = x.wrote(42, ringQuorate && mostTakePart(x))
+  state.early = x.wrote(43, null)
 }
 
 function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
   const { state } = x
   state.filters = x.wrote(
-    43,
+    44,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '299:5'), {
-        steady: valueAt(state.filters, group, '299:30').steady && quorate,
+      alter(valueAt(state.filters, group, '303:5'), {
+        steady: valueAt(state.filters, group, '303:30').steady && quorate,
       }),
     ),
   )
   publish(x, group, QuorumIs$({ kind: 'QuorumIs', quorate }))
 }
 
+function noteResignation(x: ViewFilterWork, group: string, peer: NodeId, which: number): void {
+  const { state } = x
+  // the process is not in this node's view
+  if (!x.asked(45, valueAt(state.filters, group, '362:10').view !== null)) return
+  const v = valueAt(state.filters, group, '362:10').view
+  if (v !== null) {
+    if (!x.asked(46, get(v.members, peer) === which)) return // the process is not in this node's view
+    state.filters = x.wrote(
+      47,
+      put(
+        state.filters,
+        group,
+        alter(valueAt(state.filters, group, '364:5'), {
+          resigned: union(valueAt(state.filters, group, '364:32').resigned, setOf<NodeId>([peer])),
+        }),
+      ),
+    )
+  } else {}
+}
+
 function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report): void {
   const { state } = x
   // the message belongs to another exchange
-  if (!x.asked(44, same(r.at, valueAt(state.filters, group, '353:18').exchange.at))) return
-  if (!x.asked(45, isUndecided(x, group))) return // decided
+  if (!x.asked(48, same(r.at, valueAt(state.filters, group, '368:18').exchange.at))) return
+  if (!x.asked(49, isUndecided(x, group))) return // decided
   state.filters = x.wrote(
-    46,
+    50,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '355:5'), {
-        exchange: alter(valueAt(state.filters, group, '355:5').exchange, {
-          reports: put(valueAt(state.filters, group, '355:5').exchange.reports, peer, r),
+      alter(valueAt(state.filters, group, '370:5'), {
+        exchange: alter(valueAt(state.filters, group, '370:5').exchange, {
+          reports: put(valueAt(state.filters, group, '370:5').exchange.reports, peer, r),
         }),
       }),
     ),
@@ -955,20 +998,25 @@ function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report
 function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Stamp): void {
   const { state } = x
   // the message belongs to another exchange
-  if (!x.asked(47, same(stamp, valueAt(state.filters, group, '360:19').exchange.at))) return
-  if (!x.asked(48, valueAt(state.filters, group, '361:10').stage.kind === 'Storing')) return // not asked
-  const it = valueAt(state.filters, group, '361:10').stage
+  if (!x.asked(51, same(stamp, valueAt(state.filters, group, '375:19').exchange.at))) return
+  if (!x.asked(52, valueAt(state.filters, group, '376:10').stage.kind === 'Storing')) return // not asked
+  const it = valueAt(state.filters, group, '376:10').stage
   if (it.kind === 'Storing') {
     const { coming, ready: before2, cause, superseded } = it
     const ready = union(before2, setOf<NodeId>([peer]))
-    if (x.asked(49, subset(state.members, ready))) {
+    if (x.asked(53, subset(state.members, ready))) {
       enter(x, group, Running$({ kind: 'Running', id: coming.id, nodes: keysOf(coming.members), superseded }))
+      const departures = departuresFrom(
+        valueAt(state.filters, group, '380:39').exchange,
+        coming,
+        valueAt(state.filters, group, '380:72').resigned,
+      )
       state.filters = x.wrote(
-        50,
+        54,
         put(
           state.filters,
           group,
-          alter(valueAt(state.filters, group, '365:7'), {
+          alter(valueAt(state.filters, group, '381:7'), {
             exchange: Exchange$({
               at: stamp,
               reports: emptyMap<NodeId, Report>(),
@@ -979,7 +1027,7 @@ function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Sta
           }),
         ),
       )
-      installOrEvict(x, group, coming, cause)
+      installOrEvict(x, group, coming, cause, departures)
     } else {
       enter(x, group, Storing$({ kind: 'Storing', coming, ready, cause, superseded }))
     }
@@ -988,18 +1036,18 @@ function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Sta
 
 function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: NodeId): void {
   const { state } = x
-  const f = valueAt(state.filters, group, '373:13')
-  if (!x.asked(51, same(stamp, f.exchange.at))) return // no decision is pending
-  if (x.asked(52, has(contenders(f.stage), who))) {
+  const f = valueAt(state.filters, group, '389:13')
+  if (!x.asked(55, same(stamp, f.exchange.at))) return // no decision is pending
+  if (x.asked(56, has(contenders(f.stage), who))) {
     nextRound(x, group, who)
-  } else if (x.asked(53, f.stage.kind === 'Halted' && isEligible(f.exchange, who))) {
+  } else if (x.asked(57, f.stage.kind === 'Halted' && isEligible(f.exchange, who))) {
     state.filters = x.wrote(
-      54,
+      58,
       put(
         state.filters,
         group,
-        alter(valueAt(state.filters, group, '378:7'), {
-          exchange: alter(valueAt(state.filters, group, '378:7').exchange, { named: who }),
+        alter(valueAt(state.filters, group, '394:7'), {
+          exchange: alter(valueAt(state.filters, group, '394:7').exchange, { named: who }),
         }),
       ),
     )
@@ -1015,14 +1063,14 @@ function receiveDown(
   witnessed: boolean,
 ): void {
   const { state } = x
-  const x2 = valueAt(state.filters, group, '384:13').exchange
-  if (!x.asked(55, same(stamp, x2.at) && isUndecided(x, group))) return // no decision is pending
+  const x2 = valueAt(state.filters, group, '400:13').exchange
+  if (!x.asked(59, same(stamp, x2.at) && isUndecided(x, group))) return // no decision is pending
   state.filters = x.wrote(
-    56,
+    60,
     put(
       state.filters,
       group,
-      alter(valueAt(state.filters, group, '386:5'), {
+      alter(valueAt(state.filters, group, '402:5'), {
         exchange: alter(x2, {
           down: union(x2.down, nodes),
           witnessed: union(x2.witnessed, witnessed ? nodes : emptySet<NodeId>()),
@@ -1034,23 +1082,23 @@ function receiveDown(
 }
 
 function standing({ state }: ViewFilterReading): Standing {
-  return has(state.filters, '') ? valueAt(state.filters, '', '117:51').standing : 'Left'
+  return has(state.filters, '') ? valueAt(state.filters, '', '118:51').standing : 'Left'
 }
 
 function view({ state }: ViewFilterReading): View | null {
-  return has(state.filters, '') ? valueAt(state.filters, '', '118:44').view : null
+  return has(state.filters, '') ? valueAt(state.filters, '', '119:44').view : null
 }
 
 function company({ state }: ViewFilterReading): SortedSet<NodeId> {
-  return has(state.filters, '') ? valueAt(state.filters, '', '119:51').company : emptySet<NodeId>()
+  return has(state.filters, '') ? valueAt(state.filters, '', '120:51').company : emptySet<NodeId>()
 }
 
 function pending({ state }: ViewFilterReading): List<string> {
-  return has(state.filters, '') ? valueAt(state.filters, '', '120:52').pending : List.of<string>()
+  return has(state.filters, '') ? valueAt(state.filters, '', '121:52').pending : List.of<string>()
 }
 
 function reason({ state }: ViewFilterReading): Reason {
-  const it = has(state.filters, '') ? valueAt(state.filters, '', '122:31').stage : Ringless$({ kind: 'Ringless' })
+  const it = has(state.filters, '') ? valueAt(state.filters, '', '123:31').stage : Ringless$({ kind: 'Ringless' })
   if (it.kind === 'Halted') {
     const { reason: why } = it
     return why
@@ -1063,8 +1111,8 @@ function memoryOf({ state }: ViewFilterReading, group: string): Memory | null {
 }
 
 function isUndecided({ state }: ViewFilterReading, group: string): boolean {
-  return same(valueAt(state.filters, group, '144:39').stage, Reporting$({ kind: 'Reporting' })) ||
-    valueAt(state.filters, group, '144:76').stage.kind === 'Halted'
+  return same(valueAt(state.filters, group, '145:39').stage, Reporting$({ kind: 'Reporting' })) ||
+    valueAt(state.filters, group, '145:76').stage.kind === 'Halted'
 }
 
 /** Any two quorums must share a node that stores views, so a majority of the participants is required too. */
@@ -1125,115 +1173,120 @@ const settings: Settings<ViewFilterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 45, column: 8, text: 'filters[group].standing != Evicted' },
-  /* 1 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 46, column: 7, text: 'filters[group].standing := Left', field: 'filters' },
-  /* 2 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 64, column: 10, text: 'isInView(f)', reason: 'no view is open' },
-  /* 3 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 65, column: 10, text: 'idOf(f.view) == Some(id)', reason: 'sent in another view' },
-  /* 4 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 66, column: 8, text: 'peer == self' },
-  /* 5 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 66, column: 23, text: 'filters[group].pending := drop(f.pending, 1)', field: 'filters' },
-  /* 6 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 72, column: 8, text: 'filters[group].pending != []' },
-  /* 7 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 73, column: 5, text: 'filters[group].pending := []', field: 'filters' },
-  /* 8 */ { kind: 'assign', file, line: 127, column: 5, text: 'filters[group].stage := stage', field: 'filters' },
-  /* 9 */ { kind: 'when', file, line: 128, column: 10, text: 'group == ""', reason: 'it is a further group' },
-  /* 10 */ { kind: 'assign', file, line: 130, column: 20, text: 'become Exchanging', field: 'phase' },
-  /* 11 */ { kind: 'assign', file, line: 131, column: 20, text: 'become Blocked', field: 'phase' },
-  /* 12 */ { kind: 'assign', file, line: 132, column: 30, text: 'become Installing', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 133, column: 12, text: 'become Stable', field: 'phase' },
-  /* 14 */ { kind: 'if', file, line: 141, column: 8, text: 'group == ""' },
-  /* 15 */ { kind: 'assign', file, line: 141, column: 22, text: 'memory := Some(latest)', field: 'memory' },
-  /* 16 */ { kind: 'assign', file, line: 141, column: 54, text: 'memories[group] := latest', field: 'memories' },
-  /* 17 */ { kind: 'assign', file, line: 147, column: 5, text: 'filters[group].position := filters[group].position + 1', field: 'filters' },
-  /* 18 */ { kind: 'assign', file, line: 154, column: 5, text: 'filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)', field: 'filters' },
-  /* 19 */ { kind: 'when', file, line: 161, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 20 */ { kind: 'assign', file, line: 162, column: 5, text: 'filters[group].exchange.at.round := filters[group].exchange.at.round + 1', field: 'filters' },
-  /* 21 */ { kind: 'assign', file, line: 163, column: 5, text: 'filters[group].position := 0', field: 'filters' },
-  /* 22 */ { kind: 'when', file, line: 169, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
-  /* 23 */ { kind: 'when', file, line: 176, column: 10, text: 'downNodes != {} and isUndecided(group)', reason: 'no decision depends on an absent node' },
-  /* 24 */ { kind: 'when', file, line: 183, column: 10, text: 'members subset keys(x.reports)', reason: 'some members have not reported' },
-  /* 25 */ { kind: 'if', file, line: 187, column: 12, text: 'filters[group].stage != Halted(why)' },
-  /* 26 */ { kind: 'assign', file, line: 192, column: 9, text: 'filters[group].exchange := Exchange(at: x.at, reports: x.reports)', field: 'filters' },
-  /* 27 */ { kind: 'if', file, line: 195, column: 12, text: 'not config.uniqueQuorum' },
-  /* 28 */ { kind: 'assign', file, line: 195, column: 38, text: 'witnessedGroups := witnessedGroups + { group }', field: 'witnessedGroups' },
-  /* 29 */ { kind: 'if', file, line: 196, column: 12, text: 'config.awaitsSaves' },
-  /* 30 */ { kind: 'assign', file, line: 197, column: 11, text: 'unsavedViews := append(unsavedViews, UnsavedView(group, at: x.at))', field: 'unsavedViews' },
-  /* 31 */ { kind: 'if', file, line: 216, column: 8, text: 'get(coming.members, self) == Some(f.incarnation)' },
-  /* 32 */ { kind: 'assign', file, line: 217, column: 7, text: 'filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }', field: 'filters' },
-  /* 33 */ { kind: 'if', file, line: 220, column: 15, text: 'f.standing == Active and mustDiscard(f.view, coming, cause)' },
-  /* 34 */ { kind: 'assign', file, line: 221, column: 7, text: 'filters[group].standing := Evicted', field: 'filters' },
-  /* 35 */ { kind: 'if', file, line: 224, column: 15, text: 'f.standing == Active' },
-  /* 36 */ { kind: 'when', file, line: 246, column: 10, text: 'group not in filters and group != "" and config.opens', reason: 'the group is known, or cannot be opened' },
-  /* 37 */ { kind: 'assign', file, line: 247, column: 5, text: 'filters[group] := newFilter(filterRing, Left) with { incarnation: incarnation }', field: 'filters' },
-  /* 38 */ { kind: 'if', file, line: 248, column: 8, text: 'members != {}' },
-  /* 39 */ { kind: 'assign', file, line: 252, column: 5, text: 'filters[group].exchange.at := Stamp(ring: filterRing, round: 0)', field: 'filters' },
-  /* 40 */ { kind: 'assign', file, line: 253, column: 5, text: 'filters[group].position := 0', field: 'filters' },
-  /* 41 */ { kind: 'assign', file, line: 295, column: 5, text: 'verdict := Some(ringQuorate and mostTakePart())', field: 'verdict' },
-  /* 42 */ { kind: 'assign', file, line: 296, column: 5, text: 'early := None', field: 'early' },
-  /* 43 */ { kind: 'assign', file, line: 299, column: 5, text: 'filters[group].steady := filters[group].steady and quorate', field: 'filters' },
-  /* 44 */ { kind: 'when', file, line: 353, column: 10, text: 'r.at == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
-  /* 45 */ { kind: 'when', file, line: 354, column: 10, text: 'isUndecided(group)', reason: 'decided' },
-  /* 46 */ { kind: 'assign', file, line: 355, column: 5, text: 'filters[group].exchange.reports[peer] := r', field: 'filters' },
-  /* 47 */ { kind: 'when', file, line: 360, column: 10, text: 'stamp == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
-  /* 48 */ { kind: 'when', file, line: 361, column: 10, text: 'filters[group].stage is Storing(coming, before, cause, superseded)', reason: 'not asked' },
-  /* 49 */ { kind: 'if', file, line: 363, column: 8, text: 'members subset ready' },
-  /* 50 */ { kind: 'assign', file, line: 365, column: 7, text: 'filters[group].exchange := Exchange(at: stamp)', field: 'filters' },
-  /* 51 */ { kind: 'when', file, line: 374, column: 10, text: 'stamp == f.exchange.at', reason: 'no decision is pending' },
-  /* 52 */ { kind: 'if', file, line: 375, column: 8, text: 'who in contenders(f.stage)' },
-  /* 53 */ { kind: 'if', file, line: 377, column: 15, text: 'f.stage is Halted(_) and isEligible(f.exchange, who)' },
-  /* 54 */ { kind: 'assign', file, line: 378, column: 7, text: 'filters[group].exchange.named := Some(who)', field: 'filters' },
-  /* 55 */ { kind: 'when', file, line: 385, column: 10, text: 'stamp == x.at and isUndecided(group)', reason: 'no decision is pending' },
-  /* 56 */ { kind: 'assign', file, line: 386, column: 5, text: 'filters[group].exchange := x with { down: x.down + nodes, witnessed: x.witnessed + (if witnessed then nodes else {}) }', field: 'filters' },
-  /* 57 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 12, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
-  /* 58 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 13, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 59 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 14, column: 5, text: 'filters[group] := filters[group] with { incarnation: incarnation, standing: Clean, view: None, company: {}, steady: false }', field: 'filters' },
-  /* 60 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 10, text: 'get(filters, group) is Some(f) and f.standing == Left', reason: 'only a process that left can rejoin' },
-  /* 61 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 45, text: 'f.standing == Left', reason: 'only a process that left can rejoin' },
-  /* 62 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 31, column: 5, text: 'filters[group] := f with { standing: Active, view: own, company: { self }, steady: false }', field: 'filters' },
-  /* 63 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 32, column: 39, text: 'later(m.view, id)' },
-  /* 64 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 10, text: 'get(filters, group) is Some(f) and f.standing in { Clean, Active }', reason: 'it is not in the group' },
-  /* 65 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 45, text: 'f.standing in { Clean, Active }', reason: 'it is not in the group' },
-  /* 66 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 53, column: 43, text: 'f.standing in { Clean, Active }' },
-  /* 67 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 54, column: 7, text: 'filters[group].pending := append(f.pending, body)', field: 'filters' },
-  /* 68 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 55, column: 12, text: 'f.view is Some(v) and isInView(f) and not closing', reason: 'it waits for the next view' },
-  /* 69 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 55, column: 34, text: 'isInView(f) and not closing', reason: 'it waits for the next view' },
-  /* 70 */ { kind: 'when', file, line: 207, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
-  /* 71 */ { kind: 'assign', file, line: 209, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
-  /* 72 */ { kind: 'when', file, line: 210, column: 10, text: 'get(filters, saved.group) is Some(f) and f.exchange.at == saved.at', reason: 'another exchange has begun' },
-  /* 73 */ { kind: 'when', file, line: 210, column: 51, text: 'f.exchange.at == saved.at', reason: 'another exchange has begun' },
-  /* 74 */ { kind: 'when', file, line: 232, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 75 */ { kind: 'assign', file, line: 233, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 76 */ { kind: 'if', file, line: 234, column: 8, text: 'config.enabled' },
-  /* 77 */ { kind: 'assign', file, line: 234, column: 25, text: 'filters[""].incarnation := incarnation', field: 'filters' },
-  /* 78 */ { kind: 'where', file, line: 235, column: 30, text: 'memoryOwner != ""' },
-  /* 79 */ { kind: 'assign', file, line: 236, column: 7, text: 'memories[memoryOwner] := m', field: 'memories' },
-  /* 80 */ { kind: 'assign', file, line: 237, column: 7, text: 'memory := None', field: 'memory' },
-  /* 81 */ { kind: 'if', file, line: 239, column: 8, text: 'config.firstName in memories' },
-  /* 82 */ { kind: 'assign', file, line: 239, column: 39, text: 'memory := Some(memories[config.firstName])', field: 'memory' },
-  /* 83 */ { kind: 'assign', file, line: 240, column: 5, text: 'memories := memories - { config.firstName }', field: 'memories' },
-  /* 84 */ { kind: 'assign', file, line: 241, column: 5, text: 'memoryOwner := config.firstName', field: 'memoryOwner' },
-  /* 85 */ { kind: 'when', file, line: 260, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 86 */ { kind: 'assign', file, line: 261, column: 5, text: 'closing := true', field: 'closing' },
-  /* 87 */ { kind: 'assign', file, line: 263, column: 31, text: 'filters[group].company := f.company & (along + { self })', field: 'filters' },
-  /* 88 */ { kind: 'when', file, line: 267, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
-  /* 89 */ { kind: 'assign', file, line: 268, column: 5, text: 'filters := { group: f with { steady: f.steady and verdict == Some(true) } for group, f in filters where group == "" or f.standing != Left }', field: 'filters' },
-  /* 90 */ { kind: 'assign', file, line: 273, column: 5, text: 'filterRing := ring', field: 'filterRing' },
-  /* 91 */ { kind: 'assign', file, line: 274, column: 5, text: 'ringNodes := installed', field: 'ringNodes' },
-  /* 92 */ { kind: 'assign', file, line: 275, column: 5, text: 'members := installed & (config.participants ?? installed)', field: 'members' },
-  /* 93 */ { kind: 'assign', file, line: 276, column: 5, text: 'closing := false', field: 'closing' },
-  /* 94 */ { kind: 'assign', file, line: 277, column: 5, text: 'downNodes := {}', field: 'downNodes' },
-  /* 95 */ { kind: 'assign', file, line: 278, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 96 */ { kind: 'where', file, line: 279, column: 34, text: 'result.ring == ring' },
-  /* 97 */ { kind: 'assign', file, line: 284, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
-  /* 98 */ { kind: 'when', file, line: 285, column: 10, text: 'ring == filterRing', reason: 'of another ring' },
-  /* 99 */ { kind: 'if', file, line: 290, column: 10, text: 'verdict != before and isUndecided(group)' },
-  /* 100 */ { kind: 'when', file, line: 314, column: 10, text: 'not config.uniqueQuorum and not nodes - ringNodes subset downNodes', reason: 'no group waits for these nodes' },
-  /* 101 */ { kind: 'assign', file, line: 315, column: 5, text: 'downNodes := downNodes + (nodes - ringNodes)', field: 'downNodes' },
-  /* 102 */ { kind: 'when', file, line: 320, column: 10, text: 'get(filters, group) is Some(f) and (f.stage is Halted(_) or contenders(f.stage) != {})', reason: 'nothing is blocked here' },
-  /* 103 */ { kind: 'when', file, line: 320, column: 46, text: 'f.stage is Halted(_) or contenders(f.stage) != {}', reason: 'nothing is blocked here' },
-  /* 104 */ { kind: 'when', file, line: 322, column: 10, text: 'isEligible(f.exchange, who) or who in contenders(f.stage)', reason: 'the named node has no state to continue from' },
-  /* 105 */ { kind: 'when', file, line: 335, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
-  /* 106 */ { kind: 'if', file, line: 336, column: 8, text: 'size(filters) < 2 * mostViewGroups' },
-  /* 107 */ { kind: 'when', file, line: 337, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
-  /* 108 */ { kind: 'if', file, line: 345, column: 12, text: 'peer == self and which == filters[group].incarnation' },
+  /* 0 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 46, column: 8, text: 'filters[group].standing != Evicted' },
+  /* 1 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 47, column: 7, text: 'filters[group].standing := Left', field: 'filters' },
+  /* 2 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 65, column: 10, text: 'isInView(f)', reason: 'no view is open' },
+  /* 3 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 66, column: 10, text: 'idOf(f.view) == Some(id)', reason: 'sent in another view' },
+  /* 4 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 67, column: 8, text: 'peer == self' },
+  /* 5 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 67, column: 23, text: 'filters[group].pending := drop(f.pending, 1)', field: 'filters' },
+  /* 6 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 73, column: 8, text: 'filters[group].pending != []' },
+  /* 7 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 74, column: 5, text: 'filters[group].pending := []', field: 'filters' },
+  /* 8 */ { kind: 'assign', file, line: 128, column: 5, text: 'filters[group].stage := stage', field: 'filters' },
+  /* 9 */ { kind: 'when', file, line: 129, column: 10, text: 'group == ""', reason: 'it is a further group' },
+  /* 10 */ { kind: 'assign', file, line: 131, column: 20, text: 'become Exchanging', field: 'phase' },
+  /* 11 */ { kind: 'assign', file, line: 132, column: 20, text: 'become Blocked', field: 'phase' },
+  /* 12 */ { kind: 'assign', file, line: 133, column: 30, text: 'become Installing', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 134, column: 12, text: 'become Stable', field: 'phase' },
+  /* 14 */ { kind: 'if', file, line: 142, column: 8, text: 'group == ""' },
+  /* 15 */ { kind: 'assign', file, line: 142, column: 22, text: 'memory := Some(latest)', field: 'memory' },
+  /* 16 */ { kind: 'assign', file, line: 142, column: 54, text: 'memories[group] := latest', field: 'memories' },
+  /* 17 */ { kind: 'assign', file, line: 149, column: 5, text: 'filters[group].position := filters[group].position + 1', field: 'filters' },
+  /* 18 */ { kind: 'assign', file, line: 157, column: 5, text: 'filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)', field: 'filters' },
+  /* 19 */ { kind: 'when', file, line: 164, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 20 */ { kind: 'assign', file, line: 165, column: 5, text: 'filters[group].exchange.at.round := filters[group].exchange.at.round + 1', field: 'filters' },
+  /* 21 */ { kind: 'assign', file, line: 166, column: 5, text: 'filters[group].position := 0', field: 'filters' },
+  /* 22 */ { kind: 'when', file, line: 172, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
+  /* 23 */ { kind: 'when', file, line: 179, column: 10, text: 'not config.uniqueQuorum and downNodes != {} and isUndecided(group)', reason: 'no decision depends on an absent node' },
+  /* 24 */ { kind: 'when', file, line: 186, column: 10, text: 'members subset keys(x.reports)', reason: 'some members have not reported' },
+  /* 25 */ { kind: 'if', file, line: 190, column: 12, text: 'filters[group].stage != Halted(why)' },
+  /* 26 */ { kind: 'assign', file, line: 195, column: 9, text: 'filters[group].exchange := Exchange(at: x.at, reports: x.reports)', field: 'filters' },
+  /* 27 */ { kind: 'if', file, line: 198, column: 12, text: 'not config.uniqueQuorum' },
+  /* 28 */ { kind: 'assign', file, line: 198, column: 38, text: 'witnessedGroups := witnessedGroups + { group }', field: 'witnessedGroups' },
+  /* 29 */ { kind: 'if', file, line: 199, column: 12, text: 'config.awaitsSaves' },
+  /* 30 */ { kind: 'assign', file, line: 200, column: 11, text: 'unsavedViews := append(unsavedViews, UnsavedView(group, at: x.at))', field: 'unsavedViews' },
+  /* 31 */ { kind: 'assign', file, line: 218, column: 5, text: 'filters[group].resigned := {}', field: 'filters' },
+  /* 32 */ { kind: 'if', file, line: 220, column: 8, text: 'get(coming.members, self) == Some(f.incarnation)' },
+  /* 33 */ { kind: 'assign', file, line: 221, column: 7, text: 'filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }', field: 'filters' },
+  /* 34 */ { kind: 'if', file, line: 224, column: 15, text: 'f.standing == Active and mustDiscard(f.view, coming, cause)' },
+  /* 35 */ { kind: 'assign', file, line: 225, column: 7, text: 'filters[group].standing := Evicted', field: 'filters' },
+  /* 36 */ { kind: 'if', file, line: 228, column: 15, text: 'f.standing == Active' },
+  /* 37 */ { kind: 'when', file, line: 250, column: 10, text: 'group not in filters and group != "" and config.opens', reason: 'the group is known, or cannot be opened' },
+  /* 38 */ { kind: 'assign', file, line: 251, column: 5, text: 'filters[group] := newFilter(filterRing, Left) with { incarnation: incarnation }', field: 'filters' },
+  /* 39 */ { kind: 'if', file, line: 252, column: 8, text: 'members != {}' },
+  /* 40 */ { kind: 'assign', file, line: 256, column: 5, text: 'filters[group].exchange.at := Stamp(ring: filterRing, round: 0)', field: 'filters' },
+  /* 41 */ { kind: 'assign', file, line: 257, column: 5, text: 'filters[group].position := 0', field: 'filters' },
+  /* 42 */ { kind: 'assign', file, line: 299, column: 5, text: 'verdict := Some(ringQuorate and mostTakePart())', field: 'verdict' },
+  /* 43 */ { kind: 'assign', file, line: 300, column: 5, text: 'early := None', field: 'early' },
+  /* 44 */ { kind: 'assign', file, line: 303, column: 5, text: 'filters[group].steady := filters[group].steady and quorate', field: 'filters' },
+  /* 45 */ { kind: 'when', file, line: 362, column: 10, text: 'filters[group].view is Some(v) and get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
+  /* 46 */ { kind: 'when', file, line: 362, column: 45, text: 'get(v.members, peer) == Some(which)', reason: 'the process is not in this node\'s view' },
+  /* 47 */ { kind: 'assign', file, line: 364, column: 5, text: 'filters[group].resigned := filters[group].resigned + { peer }', field: 'filters' },
+  /* 48 */ { kind: 'when', file, line: 368, column: 10, text: 'r.at == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
+  /* 49 */ { kind: 'when', file, line: 369, column: 10, text: 'isUndecided(group)', reason: 'decided' },
+  /* 50 */ { kind: 'assign', file, line: 370, column: 5, text: 'filters[group].exchange.reports[peer] := r', field: 'filters' },
+  /* 51 */ { kind: 'when', file, line: 375, column: 10, text: 'stamp == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
+  /* 52 */ { kind: 'when', file, line: 376, column: 10, text: 'filters[group].stage is Storing(coming, before, cause, superseded)', reason: 'not asked' },
+  /* 53 */ { kind: 'if', file, line: 378, column: 8, text: 'members subset ready' },
+  /* 54 */ { kind: 'assign', file, line: 381, column: 7, text: 'filters[group].exchange := Exchange(at: stamp)', field: 'filters' },
+  /* 55 */ { kind: 'when', file, line: 390, column: 10, text: 'stamp == f.exchange.at', reason: 'no decision is pending' },
+  /* 56 */ { kind: 'if', file, line: 391, column: 8, text: 'who in contenders(f.stage)' },
+  /* 57 */ { kind: 'if', file, line: 393, column: 15, text: 'f.stage is Halted(_) and isEligible(f.exchange, who)' },
+  /* 58 */ { kind: 'assign', file, line: 394, column: 7, text: 'filters[group].exchange.named := Some(who)', field: 'filters' },
+  /* 59 */ { kind: 'when', file, line: 401, column: 10, text: 'stamp == x.at and isUndecided(group)', reason: 'no decision is pending' },
+  /* 60 */ { kind: 'assign', file, line: 402, column: 5, text: 'filters[group].exchange := x with { down: x.down + nodes, witnessed: x.witnessed + (if witnessed then nodes else {}) }', field: 'filters' },
+  /* 61 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 12, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
+  /* 62 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 13, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 63 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 14, column: 5, text: 'filters[group] := filters[group] with { incarnation: incarnation, standing: Clean, view: None, company: {}, steady: false }', field: 'filters' },
+  /* 64 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 10, text: 'get(filters, group) is Some(f) and f.standing == Left', reason: 'only a process that left can rejoin' },
+  /* 65 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 45, text: 'f.standing == Left', reason: 'only a process that left can rejoin' },
+  /* 66 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 31, column: 5, text: 'filters[group] := f with { standing: Active, view: own, company: { self }, steady: false }', field: 'filters' },
+  /* 67 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 32, column: 39, text: 'later(m.view, id)' },
+  /* 68 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 10, text: 'get(filters, group) is Some(f) and f.standing in { Clean, Active }', reason: 'it is not in the group' },
+  /* 69 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 45, text: 'f.standing in { Clean, Active }', reason: 'it is not in the group' },
+  /* 70 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 40, column: 8, text: 'asked' },
+  /* 71 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 54, column: 43, text: 'f.standing in { Clean, Active }' },
+  /* 72 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 55, column: 7, text: 'filters[group].pending := append(f.pending, body)', field: 'filters' },
+  /* 73 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 56, column: 12, text: 'f.view is Some(v) and isInView(f) and not closing', reason: 'it waits for the next view' },
+  /* 74 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 56, column: 34, text: 'isInView(f) and not closing', reason: 'it waits for the next view' },
+  /* 75 */ { kind: 'when', file, line: 210, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
+  /* 76 */ { kind: 'assign', file, line: 212, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
+  /* 77 */ { kind: 'when', file, line: 213, column: 10, text: 'get(filters, saved.group) is Some(f) and f.exchange.at == saved.at', reason: 'another exchange has begun' },
+  /* 78 */ { kind: 'when', file, line: 213, column: 51, text: 'f.exchange.at == saved.at', reason: 'another exchange has begun' },
+  /* 79 */ { kind: 'when', file, line: 236, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 80 */ { kind: 'assign', file, line: 237, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 81 */ { kind: 'if', file, line: 238, column: 8, text: 'config.enabled' },
+  /* 82 */ { kind: 'assign', file, line: 238, column: 25, text: 'filters[""].incarnation := incarnation', field: 'filters' },
+  /* 83 */ { kind: 'where', file, line: 239, column: 30, text: 'memoryOwner != ""' },
+  /* 84 */ { kind: 'assign', file, line: 240, column: 7, text: 'memories[memoryOwner] := m', field: 'memories' },
+  /* 85 */ { kind: 'assign', file, line: 241, column: 7, text: 'memory := None', field: 'memory' },
+  /* 86 */ { kind: 'if', file, line: 243, column: 8, text: 'config.firstName in memories' },
+  /* 87 */ { kind: 'assign', file, line: 243, column: 39, text: 'memory := Some(memories[config.firstName])', field: 'memory' },
+  /* 88 */ { kind: 'assign', file, line: 244, column: 5, text: 'memories := memories - { config.firstName }', field: 'memories' },
+  /* 89 */ { kind: 'assign', file, line: 245, column: 5, text: 'memoryOwner := config.firstName', field: 'memoryOwner' },
+  /* 90 */ { kind: 'when', file, line: 264, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 91 */ { kind: 'assign', file, line: 265, column: 5, text: 'closing := true', field: 'closing' },
+  /* 92 */ { kind: 'assign', file, line: 267, column: 31, text: 'filters[group].company := f.company & (along + { self })', field: 'filters' },
+  /* 93 */ { kind: 'when', file, line: 271, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 94 */ { kind: 'assign', file, line: 272, column: 5, text: 'filters := { group: f with { steady: f.steady and verdict == Some(true) } for group, f in filters where group == "" or f.standing != Left }', field: 'filters' },
+  /* 95 */ { kind: 'assign', file, line: 277, column: 5, text: 'filterRing := ring', field: 'filterRing' },
+  /* 96 */ { kind: 'assign', file, line: 278, column: 5, text: 'ringNodes := installed', field: 'ringNodes' },
+  /* 97 */ { kind: 'assign', file, line: 279, column: 5, text: 'members := installed & (config.participants ?? installed)', field: 'members' },
+  /* 98 */ { kind: 'assign', file, line: 280, column: 5, text: 'closing := false', field: 'closing' },
+  /* 99 */ { kind: 'assign', file, line: 281, column: 5, text: 'downNodes := {}', field: 'downNodes' },
+  /* 100 */ { kind: 'assign', file, line: 282, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 101 */ { kind: 'where', file, line: 283, column: 34, text: 'result.ring == ring' },
+  /* 102 */ { kind: 'assign', file, line: 288, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
+  /* 103 */ { kind: 'when', file, line: 289, column: 10, text: 'ring == filterRing', reason: 'of another ring' },
+  /* 104 */ { kind: 'if', file, line: 294, column: 10, text: 'verdict != before and isUndecided(group)' },
+  /* 105 */ { kind: 'when', file, line: 318, column: 10, text: '(config.enabled or config.opens) and not nodes - ringNodes subset downNodes', reason: 'no group can wait for these nodes' },
+  /* 106 */ { kind: 'assign', file, line: 320, column: 5, text: 'downNodes := downNodes + (nodes - ringNodes)', field: 'downNodes' },
+  /* 107 */ { kind: 'when', file, line: 328, column: 10, text: 'get(filters, group) is Some(f) and (f.stage is Halted(_) or contenders(f.stage) != {})', reason: 'nothing is blocked here' },
+  /* 108 */ { kind: 'when', file, line: 328, column: 46, text: 'f.stage is Halted(_) or contenders(f.stage) != {}', reason: 'nothing is blocked here' },
+  /* 109 */ { kind: 'when', file, line: 330, column: 10, text: 'isEligible(f.exchange, who) or who in contenders(f.stage)', reason: 'the named node has no state to continue from' },
+  /* 110 */ { kind: 'when', file, line: 343, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
+  /* 111 */ { kind: 'if', file, line: 344, column: 8, text: 'size(filters) < 2 * mostViewGroups' },
+  /* 112 */ { kind: 'when', file, line: 345, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
+  /* 113 */ { kind: 'if', file, line: 354, column: 12, text: 'peer == self and which == filters[group].incarnation' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {

@@ -35,6 +35,8 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
+  type Departure,
+  DepartureShape,
   type Dropped,
   DroppedShape,
   type Event,
@@ -154,6 +156,8 @@ export type ViewEvent = Rec & {
   readonly client: number
   readonly position: Position
   readonly event: Event
+  readonly departures: SortedMap<NodeId, Departure>
+  readonly down: SortedSet<NodeId>
 }
 
 export type ViewDeliver = Rec & {
@@ -241,6 +245,8 @@ export const ViewEventShape: RecordShape = {
     { name: 'client', shape: { kind: 'int' } },
     { name: 'position', shape: PositionShape },
     { name: 'event', shape: EventShape },
+    { name: 'departures', shape: { kind: 'map', key: { kind: 'node' }, of: DepartureShape } },
+    { name: 'down', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
 }
 
@@ -288,7 +294,7 @@ const Process$ = maker<Process>('client', 'presence')
 const Restarted$ = maker<Restarted>('kind', 'group')
 const RejoinWithState$ = maker<RejoinWithState>('kind', 'known', 'group')
 const ToGroup$ = maker<ToGroup>('kind', 'body', 'group')
-const ViewEvent$ = maker<ViewEvent>('kind', 'client', 'position', 'event')
+const ViewEvent$ = maker<ViewEvent>('kind', 'client', 'position', 'event', 'departures', 'down')
 const ViewDeliver$ = maker<ViewDeliver>('kind', 'client', 'view', 'body', 'node')
 const ViewDropped$ = maker<ViewDropped>('kind', 'client', 'count')
 const FilterMcast$ = maker<Payload>('kind', 'group', 'message')
@@ -298,7 +304,7 @@ const FilterDeliver$ = maker<FilterDeliver>('kind', 'message', 'from', 'group')
 const FilterTransitional$ = maker<FilterTransitional>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
-const LeaveGroup$ = maker<LeaveGroup>('kind', 'group')
+const LeaveGroup$ = maker<LeaveGroup>('kind', 'group', 'asked')
 const ViewLeft$ = maker<ViewLeft>('kind', 'client')
 
 /**
@@ -421,9 +427,9 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   const group = groupOf(x, client)
   matched: {
     if (group !== null) {
-      if (x.asked(6, valueAt(state.attendees, group, '133:43').presence !== 'Going')) {
+      if (x.asked(6, valueAt(state.attendees, group, '139:43').presence !== 'Going')) {
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result: 'Ok' }))
-        beginLeave(x, group)
+        beginLeave(x, group, true)
         break matched
       }
     }
@@ -440,8 +446,8 @@ function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const group = groupOf(x, client)
   if (group !== null) {
     // its process is in no group
-    if (!x.asked(8, valueAt(state.attendees, group, '141:45').presence !== 'Going')) return x.refuse(8)
-    beginLeave(x, group)
+    if (!x.asked(8, valueAt(state.attendees, group, '147:45').presence !== 'Going')) return x.refuse(8)
+    beginLeave(x, group, false)
   } else {}
 }
 
@@ -450,12 +456,12 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   const group = groupOf(x, client)
   matched: {
     if (group !== null) {
-      if (x.asked(9, valueAt(state.attendees, group, '160:43').presence === 'Present')) {
+      if (x.asked(9, valueAt(state.attendees, group, '166:43').presence === 'Present')) {
         const sizes = get(state.owing, group) ?? List.of<number>()
         const result = capacity(x, sizes, bytes)
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
         if (!x.asked(10, result === 'Ok')) return x.refuse(10) // the message is too large, or the send queue is full
-        state.owing = x.wrote(11, put(state.owing, group, append(sizes, int(bytes + overhead, '165:37'))))
+        state.owing = x.wrote(11, put(state.owing, group, append(sizes, int(bytes + overhead, '171:37'))))
         x.emit(ToGroup$({ kind: 'ToGroup', body: body2, group }))
         break matched
       }
@@ -467,7 +473,7 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   }
 }
 
-function onPublished(x: ViewsWork, { position, event, group }: Published): void {
+function onPublished(x: ViewsWork, { position, event, group, departures, down }: Published): void {
   const { state } = x
   if (!x.asked(12, get(state.attendees, group) !== null)) return x.refuse(12) // no process is in the group here
   const one = get(state.attendees, group)
@@ -477,19 +483,19 @@ function onPublished(x: ViewsWork, { position, event, group }: Published): void 
       if (x.asked(15, one.presence === 'Present')) {
         state.attendees = x.wrote(
           16,
-          put(state.attendees, group, alter(valueAt(state.attendees, group, '183:36'), { presence: 'Outcast' })),
+          put(state.attendees, group, alter(valueAt(state.attendees, group, '189:36'), { presence: 'Outcast' })),
         )
       }
     }
-    x.emit(ViewEvent$({ kind: 'ViewEvent', client: one.client, position, event }))
+    x.emit(ViewEvent$({ kind: 'ViewEvent', client: one.client, position, event, departures, down }))
   } else {}
 }
 
 function onReceived(x: ViewsWork, { view, body: body2, from: from2, group }: Received): void {
   const { self, state } = x
   if (x.asked(17, from2 === self && has(state.owing, group))) {
-    if (x.asked(18, size(valueAt(state.owing, group, '189:15')) > 1)) {
-      state.owing = x.wrote(19, put(state.owing, group, drop(valueAt(state.owing, group, '190:30'), 1)))
+    if (x.asked(18, size(valueAt(state.owing, group, '195:15')) > 1)) {
+      state.owing = x.wrote(19, put(state.owing, group, drop(valueAt(state.owing, group, '196:30'), 1)))
     } else {
       state.owing = x.wrote(20, dropKeys(state.owing, setOf<string>([group])))
     }
@@ -601,22 +607,22 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
 }
 
 /** An evicted process leaves without a message, because the other nodes have already excluded it. */
-function beginLeave(x: ViewsWork, group: string): void {
+function beginLeave(x: ViewsWork, group: string, asked: boolean): void {
   const { state } = x
-  if (x.asked(0, valueAt(state.attendees, group, '147:8').presence === 'Outcast')) {
+  if (x.asked(0, valueAt(state.attendees, group, '153:8').presence === 'Outcast')) {
     dismiss(x, group)
   } else {
     state.attendees = x.wrote(
       1,
-      put(state.attendees, group, alter(valueAt(state.attendees, group, '150:7'), { presence: 'Going' })),
+      put(state.attendees, group, alter(valueAt(state.attendees, group, '156:7'), { presence: 'Going' })),
     )
-    x.emit(LeaveGroup$({ kind: 'LeaveGroup', group }))
+    x.emit(LeaveGroup$({ kind: 'LeaveGroup', group, asked }))
   }
 }
 
 function dismiss(x: ViewsWork, group: string): void {
   const { state } = x
-  x.emit(ViewLeft$({ kind: 'ViewLeft', client: valueAt(state.attendees, group, '155:27').client }))
+  x.emit(ViewLeft$({ kind: 'ViewLeft', client: valueAt(state.attendees, group, '161:27').client }))
   state.attendees = x.wrote(2, dropKeys(state.attendees, setOf<string>([group])))
 }
 
@@ -661,7 +667,7 @@ function admission(x: ViewsReading, client: number, name2: string, known: ViewId
   matched: {
     if (other !== null) {
       if (other !== group) {
-        return valueAt(state.attendees, other, '112:17').presence === 'Going' ? 'TryAgain' : 'Exist'
+        return valueAt(state.attendees, other, '118:17').presence === 'Going' ? 'TryAgain' : 'Exist'
         break matched
       }
     }
@@ -704,7 +710,7 @@ function checkRejoin({ state }: ViewsReading, group: string, view: ViewId): View
 function capacity({ config }: ViewsGiven, sizes: List<number>, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
-    : size(sizes) !== 0 && int(int(sum(sizes, '174:29') + bytes, '174:29') + overhead, '174:29') > config.underWay
+    : size(sizes) !== 0 && int(int(sum(sizes, '180:29') + bytes, '180:29') + overhead, '180:29') > config.underWay
         ? 'TryAgain'
         : 'Ok'
 }
@@ -731,46 +737,46 @@ const settings: Settings<ViewsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 147, column: 8, text: 'attendees[group].presence == Outcast' },
-  /* 1 */ { kind: 'assign', file, line: 150, column: 7, text: 'attendees[group].presence := Going', field: 'attendees' },
-  /* 2 */ { kind: 'assign', file, line: 156, column: 5, text: 'attendees := attendees - { group }', field: 'attendees' },
-  /* 3 */ { kind: 'when', file, line: 94, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 4 */ { kind: 'assign', file, line: 96, column: 5, text: 'attendees[group] := Process(client: client, presence: Present)', field: 'attendees' },
-  /* 5 */ { kind: 'assign', file, line: 99, column: 9, text: 'evictedFrom := evictedFrom - { group }', field: 'evictedFrom' },
-  /* 6 */ { kind: 'where', file, line: 133, column: 43, text: 'attendees[group].presence != Going' },
-  /* 7 */ { kind: 'when', file, line: 141, column: 10, text: 'groupOf(client) is Some(group) and attendees[group].presence != Going', reason: 'its process is in no group' },
-  /* 8 */ { kind: 'when', file, line: 141, column: 45, text: 'attendees[group].presence != Going', reason: 'its process is in no group' },
-  /* 9 */ { kind: 'where', file, line: 160, column: 43, text: 'attendees[group].presence == Present' },
-  /* 10 */ { kind: 'when', file, line: 164, column: 12, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
-  /* 11 */ { kind: 'assign', file, line: 165, column: 7, text: 'owing[group] := append(sizes, bytes + overhead)', field: 'owing' },
-  /* 12 */ { kind: 'when', file, line: 180, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
-  /* 13 */ { kind: 'if', file, line: 181, column: 8, text: 'event is Evicts(_, _)' },
-  /* 14 */ { kind: 'assign', file, line: 182, column: 7, text: 'evictedFrom := evictedFrom + { group }', field: 'evictedFrom' },
-  /* 15 */ { kind: 'if', file, line: 183, column: 10, text: 'one.presence == Present' },
-  /* 16 */ { kind: 'assign', file, line: 183, column: 36, text: 'attendees[group].presence := Outcast', field: 'attendees' },
-  /* 17 */ { kind: 'if', file, line: 188, column: 8, text: 'from == self and group in owing' },
-  /* 18 */ { kind: 'if', file, line: 189, column: 10, text: 'size(owing[group]) > 1' },
-  /* 19 */ { kind: 'assign', file, line: 190, column: 9, text: 'owing[group] := drop(owing[group], 1)', field: 'owing' },
-  /* 20 */ { kind: 'assign', file, line: 192, column: 9, text: 'owing := owing - { group }', field: 'owing' },
-  /* 21 */ { kind: 'when', file, line: 195, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
-  /* 22 */ { kind: 'assign', file, line: 199, column: 5, text: 'owing := owing - { group }', field: 'owing' },
-  /* 23 */ { kind: 'when', file, line: 200, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
-  /* 24 */ { kind: 'when', file, line: 204, column: 10, text: 'get(attendees, group) is Some(one) and one.presence == Going', reason: 'no leave is pending' },
-  /* 25 */ { kind: 'when', file, line: 204, column: 49, text: 'one.presence == Going', reason: 'no leave is pending' },
-  /* 26 */ { kind: 'when', file, line: 211, column: 10, text: '(if group == "" then config.group else Some(group)) is Some(name)', reason: 'this node has no first group' },
-  /* 27 */ { kind: 'if', file, line: 213, column: 8, text: 'synchronised' },
-  /* 28 */ { kind: 'assign', file, line: 213, column: 56, text: 'held := append(held, payload)', field: 'held' },
-  /* 29 */ { kind: 'where', file, line: 218, column: 40, text: 'isConfigured(name)' },
-  /* 30 */ { kind: 'where', file, line: 219, column: 48, text: 'config.opens and listed == config.listed and name != "" and not isConfigured(name)' },
-  /* 31 */ { kind: 'when', file, line: 228, column: 10, text: 'serves()', reason: 'this node has no group with views' },
-  /* 32 */ { kind: 'when', file, line: 232, column: 10, text: 'serves()', reason: 'this node has no group with views' },
-  /* 33 */ { kind: 'assign', file, line: 233, column: 5, text: 'ring := Some(installed)', field: 'ring' },
-  /* 34 */ { kind: 'assign', file, line: 234, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 35 */ { kind: 'when', file, line: 238, column: 10, text: 'serves() and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
-  /* 36 */ { kind: 'assign', file, line: 239, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 37 */ { kind: 'assign', file, line: 241, column: 5, text: 'held := []', field: 'held' },
-  /* 38 */ { kind: 'when', file, line: 245, column: 10, text: 'serves()', reason: 'this node has no group with views' },
-  /* 39 */ { kind: 'when', file, line: 246, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
+  /* 0 */ { kind: 'if', file, line: 153, column: 8, text: 'attendees[group].presence == Outcast' },
+  /* 1 */ { kind: 'assign', file, line: 156, column: 7, text: 'attendees[group].presence := Going', field: 'attendees' },
+  /* 2 */ { kind: 'assign', file, line: 162, column: 5, text: 'attendees := attendees - { group }', field: 'attendees' },
+  /* 3 */ { kind: 'when', file, line: 100, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 4 */ { kind: 'assign', file, line: 102, column: 5, text: 'attendees[group] := Process(client: client, presence: Present)', field: 'attendees' },
+  /* 5 */ { kind: 'assign', file, line: 105, column: 9, text: 'evictedFrom := evictedFrom - { group }', field: 'evictedFrom' },
+  /* 6 */ { kind: 'where', file, line: 139, column: 43, text: 'attendees[group].presence != Going' },
+  /* 7 */ { kind: 'when', file, line: 147, column: 10, text: 'groupOf(client) is Some(group) and attendees[group].presence != Going', reason: 'its process is in no group' },
+  /* 8 */ { kind: 'when', file, line: 147, column: 45, text: 'attendees[group].presence != Going', reason: 'its process is in no group' },
+  /* 9 */ { kind: 'where', file, line: 166, column: 43, text: 'attendees[group].presence == Present' },
+  /* 10 */ { kind: 'when', file, line: 170, column: 12, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 11 */ { kind: 'assign', file, line: 171, column: 7, text: 'owing[group] := append(sizes, bytes + overhead)', field: 'owing' },
+  /* 12 */ { kind: 'when', file, line: 186, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 13 */ { kind: 'if', file, line: 187, column: 8, text: 'event is Evicts(_, _)' },
+  /* 14 */ { kind: 'assign', file, line: 188, column: 7, text: 'evictedFrom := evictedFrom + { group }', field: 'evictedFrom' },
+  /* 15 */ { kind: 'if', file, line: 189, column: 10, text: 'one.presence == Present' },
+  /* 16 */ { kind: 'assign', file, line: 189, column: 36, text: 'attendees[group].presence := Outcast', field: 'attendees' },
+  /* 17 */ { kind: 'if', file, line: 194, column: 8, text: 'from == self and group in owing' },
+  /* 18 */ { kind: 'if', file, line: 195, column: 10, text: 'size(owing[group]) > 1' },
+  /* 19 */ { kind: 'assign', file, line: 196, column: 9, text: 'owing[group] := drop(owing[group], 1)', field: 'owing' },
+  /* 20 */ { kind: 'assign', file, line: 198, column: 9, text: 'owing := owing - { group }', field: 'owing' },
+  /* 21 */ { kind: 'when', file, line: 201, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 22 */ { kind: 'assign', file, line: 205, column: 5, text: 'owing := owing - { group }', field: 'owing' },
+  /* 23 */ { kind: 'when', file, line: 206, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 24 */ { kind: 'when', file, line: 210, column: 10, text: 'get(attendees, group) is Some(one) and one.presence == Going', reason: 'no leave is pending' },
+  /* 25 */ { kind: 'when', file, line: 210, column: 49, text: 'one.presence == Going', reason: 'no leave is pending' },
+  /* 26 */ { kind: 'when', file, line: 217, column: 10, text: '(if group == "" then config.group else Some(group)) is Some(name)', reason: 'this node has no first group' },
+  /* 27 */ { kind: 'if', file, line: 219, column: 8, text: 'synchronised' },
+  /* 28 */ { kind: 'assign', file, line: 219, column: 56, text: 'held := append(held, payload)', field: 'held' },
+  /* 29 */ { kind: 'where', file, line: 224, column: 40, text: 'isConfigured(name)' },
+  /* 30 */ { kind: 'where', file, line: 225, column: 48, text: 'config.opens and listed == config.listed and name != "" and not isConfigured(name)' },
+  /* 31 */ { kind: 'when', file, line: 234, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 32 */ { kind: 'when', file, line: 238, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 33 */ { kind: 'assign', file, line: 239, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 34 */ { kind: 'assign', file, line: 240, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 35 */ { kind: 'when', file, line: 244, column: 10, text: 'serves() and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
+  /* 36 */ { kind: 'assign', file, line: 245, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 37 */ { kind: 'assign', file, line: 247, column: 5, text: 'held := []', field: 'held' },
+  /* 38 */ { kind: 'when', file, line: 251, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 39 */ { kind: 'when', file, line: 252, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
 ]
 
 const rules: Rules<ViewsConfig, ViewsState> = {

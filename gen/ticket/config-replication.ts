@@ -27,8 +27,7 @@ import { $hashes } from '../hashes.ts'
  * replaces only those whose edits it includes. Late and repeated offers therefore need no sequence numbers, and a site that takes the
  * ticket over with an old copy cannot undo the edits that it missed.
  *
- * The host carries the messages, and this machine answers each step with `Decided`. In a normal run, the sender's host signals `Publish`;
- * the receiver's signals `Admit`, `Compare` and, after writing its CIB, `Stored`; and the sender's ends with `Acknowledged`.
+ * `ticket/config-exchange` orders the steps of an exchange, and this machine answers each with `Decided`.
  *
  * Invariants: no edit is lost unless an operator forces it (`noEditLost`, in `ConfigTwoSites`, `ConfigThreeSites` and `ConfigForced`),
  * and copies go only from the owner to sites that accept them (`onlyOwnerSends`, `ownerKeepsItsCopy` and `optedIn`, in
@@ -347,7 +346,7 @@ function observe(x: ConfigReplicaWork, local: number): void {
 function countEdit(x: ConfigReplicaWork): void {
   const { self, state } = x
   const author = Author$({ site: self, folder: state.folder })
-  state.known = x.wrote(2, put(state.known, author, int((get(state.known, author) ?? 0) + 1, '134:22')))
+  state.known = x.wrote(2, put(state.known, author, int((get(state.known, author) ?? 0) + 1, '133:22')))
 }
 
 function decide(x: ConfigReplicaWork, verdict: Verdict): void {
@@ -367,27 +366,27 @@ const settings: Settings<ConfigReplicaConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 127, column: 10, text: 'local != digest', reason: 'nothing was edited' },
-  /* 1 */ { kind: 'assign', file, line: 128, column: 5, text: 'digest := local', field: 'digest' },
-  /* 2 */ { kind: 'assign', file, line: 134, column: 5, text: 'known[author] := (get(known, author) ?? 0) + 1', field: 'known' },
-  /* 3 */ { kind: 'if', file, line: 63, column: 8, text: 'folder == ""' },
-  /* 4 */ { kind: 'assign', file, line: 63, column: 23, text: 'folder := config.nonce', field: 'folder' },
-  /* 5 */ { kind: 'when', file, line: 68, column: 10, text: 'not includes(known, version)', reason: 'it is known' },
-  /* 6 */ { kind: 'assign', file, line: 69, column: 5, text: 'known := merged(known, version)', field: 'known' },
-  /* 7 */ { kind: 'assign', file, line: 70, column: 5, text: 'digest := recorded', field: 'digest' },
-  /* 8 */ { kind: 'if', file, line: 76, column: 8, text: 'owner != Some(self) and not (owner == None and commanded)' },
-  /* 9 */ { kind: 'if', file, line: 78, column: 15, text: 'local == nothing' },
-  /* 10 */ { kind: 'if', file, line: 87, column: 8, text: 'not accepts' },
-  /* 11 */ { kind: 'if', file, line: 89, column: 15, text: 'sender not in config.sites or owner ?? sender != sender' },
-  /* 12 */ { kind: 'if', file, line: 98, column: 8, text: 'offered == digest' },
-  /* 13 */ { kind: 'assign', file, line: 99, column: 7, text: 'known := merged(known, version)', field: 'known' },
-  /* 14 */ { kind: 'if', file, line: 101, column: 15, text: 'includes(version, known)' },
-  /* 15 */ { kind: 'assign', file, line: 109, column: 5, text: 'known := merged(version, known)', field: 'known' },
-  /* 16 */ { kind: 'assign', file, line: 110, column: 5, text: 'digest := offered', field: 'digest' },
-  /* 17 */ { kind: 'if', file, line: 116, column: 8, text: 'verdict == Conflict and force' },
-  /* 18 */ { kind: 'assign', file, line: 117, column: 7, text: 'known := merged(known, version)', field: 'known' },
-  /* 19 */ { kind: 'if', file, line: 121, column: 10, text: 'verdict == InSync' },
-  /* 20 */ { kind: 'assign', file, line: 121, column: 30, text: 'known := merged(known, version)', field: 'known' },
+  /* 0 */ { kind: 'when', file, line: 126, column: 10, text: 'local != digest', reason: 'nothing was edited' },
+  /* 1 */ { kind: 'assign', file, line: 127, column: 5, text: 'digest := local', field: 'digest' },
+  /* 2 */ { kind: 'assign', file, line: 133, column: 5, text: 'known[author] := (get(known, author) ?? 0) + 1', field: 'known' },
+  /* 3 */ { kind: 'if', file, line: 62, column: 8, text: 'folder == ""' },
+  /* 4 */ { kind: 'assign', file, line: 62, column: 23, text: 'folder := config.nonce', field: 'folder' },
+  /* 5 */ { kind: 'when', file, line: 67, column: 10, text: 'not includes(known, version)', reason: 'it is known' },
+  /* 6 */ { kind: 'assign', file, line: 68, column: 5, text: 'known := merged(known, version)', field: 'known' },
+  /* 7 */ { kind: 'assign', file, line: 69, column: 5, text: 'digest := recorded', field: 'digest' },
+  /* 8 */ { kind: 'if', file, line: 75, column: 8, text: 'owner != Some(self) and not (owner == None and commanded)' },
+  /* 9 */ { kind: 'if', file, line: 77, column: 15, text: 'local == nothing' },
+  /* 10 */ { kind: 'if', file, line: 86, column: 8, text: 'not accepts' },
+  /* 11 */ { kind: 'if', file, line: 88, column: 15, text: 'sender not in config.sites or owner ?? sender != sender' },
+  /* 12 */ { kind: 'if', file, line: 97, column: 8, text: 'offered == digest' },
+  /* 13 */ { kind: 'assign', file, line: 98, column: 7, text: 'known := merged(known, version)', field: 'known' },
+  /* 14 */ { kind: 'if', file, line: 100, column: 15, text: 'includes(version, known)' },
+  /* 15 */ { kind: 'assign', file, line: 108, column: 5, text: 'known := merged(version, known)', field: 'known' },
+  /* 16 */ { kind: 'assign', file, line: 109, column: 5, text: 'digest := offered', field: 'digest' },
+  /* 17 */ { kind: 'if', file, line: 115, column: 8, text: 'verdict == Conflict and force' },
+  /* 18 */ { kind: 'assign', file, line: 116, column: 7, text: 'known := merged(known, version)', field: 'known' },
+  /* 19 */ { kind: 'if', file, line: 120, column: 10, text: 'verdict == InSync' },
+  /* 20 */ { kind: 'assign', file, line: 120, column: 30, text: 'known := merged(known, version)', field: 'known' },
 ]
 
 const rules: Rules<ConfigReplicaConfig, ConfigReplicaState> = {

@@ -102,6 +102,7 @@ export type GroupMessage =
   | Rec & { readonly kind: 'Leaves'; readonly incarnation: number }
   | Rec & { readonly kind: 'App'; readonly view: ViewId; readonly body: string }
   | Rec & { readonly kind: 'Down'; readonly at: Stamp; readonly nodes: SortedSet<NodeId>; readonly witnessed: boolean }
+  | Rec & { readonly kind: 'Resigns'; readonly incarnation: number }
 
 /**
  * The message of a service to all members:
@@ -407,6 +408,7 @@ export const GroupMessageShape: EnumShape = {
         { name: 'witnessed', shape: { kind: 'bool' } },
       ],
     },
+    { name: 'Resigns', fields: [{ name: 'incarnation', shape: { kind: 'int' } }] },
   ],
 }
 

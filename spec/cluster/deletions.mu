@@ -10,7 +10,7 @@ use policy/scores: infinity
 use policy/state: unknown
 use policy/values: Value, merged
 use cluster/gate/limits: contextOf
-use cluster/outcomes: lastAction, mayRun, nodeHistoryOf, showsFailure
+use cluster/outcomes: Job, lastAction, mayRun, nodeHistoryOf, showsFailure
 use cluster/planner/stop-order: Relation, closureOf, lowerings, relate, stopOrderOf
 use cluster/recovery: lineage
 use cluster/steps: defaultOperationTimeout
@@ -41,6 +41,15 @@ fn deletionsBetween(before: Cib, after: Cib, changed: set<text>): set<Deletion> 
     before.operationDefaults + after.operationDefaults != []
       or exists r in before.resources: r.name in names and exists o in r.operations: o.name in { taskStop, taskDemote }
   return if hasOptions or relatesResources(deletion) then { deletion } else {}
+}
+
+/// The record of a resource whose addition was lost. That may have been a renaming, so any resource of its agent may be the same service.
+fn deletionOfStray(job: Job, cib: Cib): set<Deletion> {
+  let alike =
+    servicesIn(cib)
+      & { r.name for r in cib.resources where [r.class, r.provider, r.type] == [job.class, job.provider, job.type] }
+  if alike == {} or job.name in alike { return {} }
+  return { Deletion(operations: { job.name: [] }, awaits: {}, created: alike, deferred: {}, tickets: {}) }
 }
 
 /// A change that deletes a successor may rename it. What it creates then has to wait as the successor did.

@@ -2,7 +2,7 @@
 /// the same one. A *dirty* process has state, and its *company* is the nodes that were with it in every ring since its view.
 
 use totem/types: Stamp, ViewId, View, Memory, Report
-use groups/view-filter-messages: Outcome, Cause, later
+use groups/view-filter-messages: Outcome, Cause, Departure, later
 
 /// What has been delivered in one exchange.
 type Exchange = {
@@ -136,6 +136,16 @@ fn viewOf(x: Exchange, lineage: Stamp, continuing: set<Node>, old: map<Node, int
     left: { n for n, i in old where get(together, n) != Some(i) }
   )
 }
+
+/// Why the processes in `left` are not in the view `coming`. `resigned` holds the nodes whose process has asked to leave.
+fn departuresFrom(x: Exchange, coming: View, resigned: set<Node>): map<Node, Departure> =
+  {
+    n: if n in resigned then AskedToLeave
+    else if n not in x.reports then NodeLost
+    else if n in active(x) or x.reports[n].standing == Evicted then WasEvicted
+    else ProcessEnded
+    for n in coming.left
+  }
 
 /// Why the process of `node` is evicted, if it is.
 fn whyNot(x: Exchange, node: Node): Cause =

@@ -29,6 +29,14 @@ type Cause =
   // Another part was named.
   | WasNotNamed
 
+/// Why a process is no longer a member. Only after `NodeLost` may it still act without knowing that.
+type Departure =
+  | AskedToLeave
+  // Its connection has closed, or its daemon has restarted.
+  | ProcessEnded
+  | WasEvicted
+  | NodeLost
+
 /// `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
 signal FilterSend as "Cast"(message: GroupMessage, group: text = "")
 signal FilterDeliver as "Heard"(message: GroupMessage, from: Node, group: text = "")
@@ -41,7 +49,7 @@ signal Quorum(ring: Ring, quorate: bool)
 /// From the process: send this to the group.
 signal ToGroup(body: text, group: text = "")
 /// From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
-signal LeaveGroup(group: text = "")
+signal LeaveGroup(group: text = "", asked: bool = false)
 signal RejoinWithState as "Returns"(known: ViewId, group: text = "")
 signal Restarted(group: text = "")
 /// To the service that represents the process: the process has left the group.
@@ -64,8 +72,16 @@ type Event =
   | Blocks(reason: Reason)
   | Evicts(view: View, cause: Cause)
 type Position = { at: Stamp, position: int }
-/// To the process: a membership event, numbered in one order across all sources: from 1 within each exchange.
-signal Published(position: Position, event: Event, group: text = "")
+/// To the process: a membership event, numbered in one order across all sources: from 1 within each exchange. `departures` explains
+/// the `left` of an installed view. `down` holds the absent nodes that are known to be fenced or shut down, and `QuorumIs` is repeated
+/// when there are more.
+signal Published(
+  position: Position,
+  event: Event,
+  group: text = "",
+  departures: map<Node, Departure> = {},
+  down: set<Node> = {}
+)
 /// For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
 signal ExchangeDecided as "Judged"(at: Stamp, foreign: set<Node>, group: text = "")
 

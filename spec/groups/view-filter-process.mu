@@ -35,8 +35,9 @@ part of ViewFilter {
     emit FilterSend(message: Enters, group)
   }
 
-  on LeaveGroup(group) {
+  on LeaveGroup(group, asked) {
     when get(filters, group) is Some(f) and f.standing in { Clean, Active } else "it is not in the group"
+    if asked { emit FilterSend(message: Resigns(f.incarnation), group) }
     emit FilterSend(message: Leaves(f.incarnation), group)
   }
 

@@ -25,6 +25,8 @@ type Filter = {
   steady: bool = false,
   // The process's messages that have not been delivered back to this node yet.
   pending: list<text> = [],
+  // The members of `view` that have asked to leave.
+  resigned: set<Node> = {},
   // The number of membership events published in this round.
   position: int = 0
 }

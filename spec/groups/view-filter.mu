@@ -10,7 +10,7 @@
 /// and a *stamp* is a ring id with a round number.
 ///
 /// Messages. Filters multicast `GroupMessage`s: `State` (a node's report), `Ready` (the next view is stored), `Named` (an
-/// administrator's choice of part), `Down` (fenced nodes), `Enters`, `Leaves` and `App` (application data). The signals are declared in
+/// administrator's choice of part), `Down` (fenced nodes), `Enters`, `Resigns`, `Leaves` and `App` (application data). The signals are declared in
 /// `groups/view-filter-messages`.
 ///
 /// Each group has a `Filter` of its own. A normal run:
@@ -46,9 +46,10 @@
 
 use totem/saves: AwaitSave, SaveEnded
 use totem/types: Ring, Stamp, View, Standing, Memory, Report
-use groups/view-filter-decision: Exchange, foreignTo, isEligible, mustDiscard, outcomeOf, supersededBy, whyNot
-use groups/view-filter-messages: Reason, Cause, FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum,
-  NodesDown, NameWinner, Event, Position, Published, ExchangeDecided, EarlyQuorum, mostViewGroups
+use groups/view-filter-decision: Exchange, departuresFrom, foreignTo, isEligible, mustDiscard, outcomeOf, supersededBy,
+  whyNot
+use groups/view-filter-messages: Reason, Cause, Departure, FilterSend, FilterDeliver, FilterTransitional, RingInstalled,
+  Quorum, NodesDown, NameWinner, Event, Position, Published, ExchangeDecided, EarlyQuorum, mostViewGroups
 use groups/view-filter-state: Filter, FilterStage, UnsavedView, newFilter
 
 machine ViewFilter {
@@ -143,9 +144,11 @@ machine ViewFilter {
 
   fn isUndecided(group: text): bool = filters[group].stage == Reporting or filters[group].stage is Halted(_)
 
-  routine publish(group: text, event: Event) {
+  routine publish(group: text, event: Event) { publishWith(group, event, {}) }
+  routine publishWith(group: text, event: Event, departures: map<Node, Departure>) {
     filters[group].position := filters[group].position + 1
-    emit Published(position: Position(at: filters[group].exchange.at, position: filters[group].position), event, group)
+    let position = Position(at: filters[group].exchange.at, position: filters[group].position)
+    emit Published(position, event, group, departures, down: downNodes)
   }
 
   /// Starts an exchange, and discards the messages of the previous one.
@@ -173,7 +176,7 @@ machine ViewFilter {
   }
 
   routine reportDown(group: text) {
-    when downNodes != {} and isUndecided(group) else "no decision depends on an absent node"
+    when not config.uniqueQuorum and downNodes != {} and isUndecided(group) else "no decision depends on an absent node"
     emit FilterSend(message: Down(filters[group].exchange.at, downNodes, group in witnessedGroups), group)
   }
 
@@ -211,11 +214,12 @@ machine ViewFilter {
     emit FilterSend(message: Ready(saved.at), group: saved.group)
   }
 
-  routine installOrEvict(group: text, coming: View, cause: Cause) {
+  routine installOrEvict(group: text, coming: View, cause: Cause, departures: map<Node, Departure>) {
+    filters[group].resigned := {}
     let f = filters[group]
     if get(coming.members, self) == Some(f.incarnation) {
       filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }
-      publish(group, Installs(coming))
+      publishWith(group, Installs(coming), departures)
       for body in f.pending { emit FilterSend(message: App(view: coming.id, body: body), group) }
     } else if f.standing == Active and mustDiscard(f.view, coming, cause) {
       filters[group].standing := Evicted
@@ -311,9 +315,13 @@ machine ViewFilter {
   }
 
   on NodesDown(nodes) {
-    when not config.uniqueQuorum and not nodes - ringNodes subset downNodes else "no group waits for these nodes"
+    when (config.enabled or config.opens) and not nodes - ringNodes subset downNodes
+      else "no group can wait for these nodes"
     downNodes := downNodes + (nodes - ringNodes)
-    for group in keys(filters) { reportDown(group) }
+    for group in keys(filters) {
+      if verdict is Some(quorate) { publish(group, QuorumIs(quorate)) }
+      reportDown(group)
+    }
   }
 
   on NameWinner(winner: who, group) {
@@ -341,12 +349,19 @@ machine ViewFilter {
       Named(stamp, who) => receiveWinner(group, stamp, who)
       Down(stamp, nodes, witnessed) => receiveDown(group, stamp, nodes, witnessed)
       Enters => nextRound(group, None)
+      Resigns(which) => noteResignation(group, peer, which)
       Leaves(which) => {
         if peer == self and which == filters[group].incarnation { completeLeave(group) }
         nextRound(group, None)
       }
       App(id, body) => receiveMessage(group, peer, id, body)
     }
+  }
+
+  routine noteResignation(group: text, peer: Node, which: int) {
+    when filters[group].view is Some(v) and get(v.members, peer) == Some(which)
+      else "the process is not in this node's view"
+    filters[group].resigned := filters[group].resigned + { peer }
   }
 
   routine receiveReport(group: text, peer: Node, r: Report) {
@@ -362,8 +377,9 @@ machine ViewFilter {
     let ready = before + { peer }
     if members subset ready {
       enter(group, Running(coming.id, keys(coming.members), superseded))
+      let departures = departuresFrom(filters[group].exchange, coming, filters[group].resigned)
       filters[group].exchange := Exchange(at: stamp)
-      installOrEvict(group, coming, cause)
+      installOrEvict(group, coming, cause, departures)
     } else {
       enter(group, Storing(coming, ready, cause, superseded))
     }

@@ -15,7 +15,7 @@
 use totem/types: Ring, SyncDone, Multicast, Deliver, Transitional, Regular, Payload, ViewId
 use votequorum/messages: QuorumChanged
 use groups/view-filter-messages: FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum, ToGroup,
-  LeaveGroup, RejoinWithState, Restarted, Gone, Received, Dropped, Published, Event, Position, mostViewGroups
+  LeaveGroup, RejoinWithState, Restarted, Gone, Received, Dropped, Published, Departure, Event, Position, mostViewGroups
 
 /// The result of a request. The names are those of cs_error_t.
 type ViewResult = Ok | TryAgain | Exist | NotExist | InvalidParam | Access | TooBig | NotSupported
@@ -34,7 +34,13 @@ signal ViewFinalize(client: int)
 /// To a client: the result of its last request.
 signal ViewAnswer(client: int, result: ViewResult)
 /// To the client in the group: a membership event, a message of the view, and the number of its undelivered messages that were dropped.
-signal ViewEvent(client: int, position: Position, event: Event)
+signal ViewEvent(
+  client: int,
+  position: Position,
+  event: Event,
+  departures: map<Node, Departure> = {},
+  down: set<Node> = {}
+)
 signal ViewDeliver(client: int, view: ViewId, body: text, node: Node)
 signal ViewDropped(client: int, count: int)
 /// To a client: its leave is complete.
@@ -132,23 +138,23 @@ machine Views {
   on ViewLeave(client) {
     if groupOf(client) is Some(group) and attendees[group].presence != Going {
       emit ViewAnswer(client, result: Ok)
-      beginLeave(group)
+      beginLeave(group, true)
     } else {
       emit ViewAnswer(client, result: NotExist)
     }
   }
   on ViewFinalize(client) {
     when groupOf(client) is Some(group) and attendees[group].presence != Going else "its process is in no group"
-    beginLeave(group)
+    beginLeave(group, false)
   }
 
   /// An evicted process leaves without a message, because the other nodes have already excluded it.
-  routine beginLeave(group: text) {
+  routine beginLeave(group: text, asked: bool) {
     if attendees[group].presence == Outcast {
       dismiss(group)
     } else {
       attendees[group].presence := Going
-      emit LeaveGroup(group)
+      emit LeaveGroup(group, asked)
     }
   }
   routine dismiss(group: text) {
@@ -176,13 +182,13 @@ machine Views {
 
   // ---------------------------------------------------------------- notifications to the process
 
-  on Published(position, event, group) {
+  on Published(position, event, group, departures, down) {
     when get(attendees, group) is Some(one) else "no process is in the group here"
     if event is Evicts(_, _) {
       evictedFrom := evictedFrom + { group }
       if one.presence == Present { attendees[group].presence := Outcast }
     }
-    emit ViewEvent(client: one.client, position: position, event: event)
+    emit ViewEvent(client: one.client, position: position, event: event, departures: departures, down: down)
   }
   on Received(view, body, from, group) {
     if from == self and group in owing {

@@ -4,8 +4,7 @@
 /// replaces only those whose edits it includes. Late and repeated offers therefore need no sequence numbers, and a site that takes the
 /// ticket over with an old copy cannot undo the edits that it missed.
 ///
-/// The host carries the messages, and this machine answers each step with `Decided`. In a normal run, the sender's host signals `Publish`;
-/// the receiver's signals `Admit`, `Compare` and, after writing its CIB, `Stored`; and the sender's ends with `Acknowledged`.
+/// `ticket/config-exchange` orders the steps of an exchange, and this machine answers each with `Decided`.
 ///
 /// Invariants: no edit is lost unless an operator forces it (`noEditLost`, in `ConfigTwoSites`, `ConfigThreeSites` and `ConfigForced`),
 /// and copies go only from the owner to sites that accept them (`onlyOwnerSends`, `ownerKeepsItsCopy` and `optedIn`, in

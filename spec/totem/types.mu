@@ -66,6 +66,8 @@ type GroupMessage =
   | Leaves(incarnation: int)
   | App(view: ViewId, body: text)
   | Down(at: Stamp, nodes: set<Node>, witnessed: bool)
+  // Precedes the `Leaves` of a process that has asked to leave. Releases before 0.7.0 drop it.
+  | Resigns(incarnation: int)
 
 /// The message of a service to all members:
 ///

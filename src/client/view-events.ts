@@ -37,8 +37,25 @@ export interface NodesChanged extends Stamped {
   readonly members: readonly number[]
 }
 
-/** Whether this ring is quorate. If `--view-nodes` lists the nodes that take part, the ring must also contain a majority of them. */
-export interface QuorumTold extends Stamped {
+interface TellsDown {
+  /** The absent nodes that have been fenced or have shut down, if there are any. Each `nodes` event resets that knowledge. */
+  readonly down?: readonly number[]
+}
+
+/**
+ * Why a member has left: it has called `leave`, its connection or daemon has ended (`procdown`), it was `evicted`, or its node was
+ * lost (`nodedown`). In the last case its process may still run, and act on what it holds, until the node is fenced.
+ */
+export interface Departure {
+  readonly node: number
+  readonly reason: 'leave' | 'procdown' | 'evicted' | 'nodedown'
+}
+
+/**
+ * Whether this ring is quorate. If `--view-nodes` lists the nodes that take part, the ring must also contain a majority of them. The
+ * event is repeated when another node is `down`.
+ */
+export interface QuorumTold extends Stamped, TellsDown {
   readonly event: 'quorum'
   readonly quorate: boolean
 }
@@ -47,12 +64,14 @@ export interface QuorumTold extends Stamped {
  * A view is open, and messages are delivered in it. Members that shared the previous view received the same messages in it. The members
  * in `joined` have no state, and must get it from the others. A member that left and returned is in both `left` and `joined`.
  */
-export interface ViewInstalled extends Stamped {
+export interface ViewInstalled extends Stamped, TellsDown {
   readonly event: 'view'
   readonly view: ViewName
   readonly members: readonly ViewMember[]
   readonly joined: readonly number[]
   readonly left: readonly number[]
+  /** One for each node in `left`, if there are any. */
+  readonly departures?: readonly Departure[]
 }
 
 /**

@@ -1,4 +1,5 @@
 import { connect, withBytes } from './connection.ts'
+import { watchFencing } from './fencing.ts'
 import type { ViewName, ViewsEvent } from './view-events.ts'
 
 export type * from './view-events.ts'
@@ -44,6 +45,11 @@ export interface ViewsClient {
    * partitions with state are evicted. Never name two partitions. Rejects if the group is not blocked on the node.
    */
   readonly name: (node: number) => Promise<void>
+  /**
+   * Resolves when each of these nodes has been fenced or has shut down, or is in the ring and a view has been installed with it. Call it
+   * before you take over from a member that has left. Rejects if the connection closes first.
+   */
+  readonly fenced: (nodes: readonly number[]) => Promise<void>
   /** Resolves when either side has closed the connection. */
   readonly closed: Promise<void>
   readonly close: () => Promise<void>
@@ -51,9 +57,13 @@ export interface ViewsClient {
 
 /** Connects to a node on this machine. Rejects if no node listens on the socket. */
 export async function connectViews({ socket, onEvent }: ViewsOptions): Promise<ViewsClient> {
-  const { enqueue, send, sendNow, closed, close } = await connect(socket, event =>
-    onEvent(withBytes(event) as ViewsEvent),
-  )
+  const fencing = watchFencing()
+  const { enqueue, send, sendNow, closed, close } = await connect(socket, given => {
+    const event = withBytes(given) as ViewsEvent
+    fencing.note(event)
+    onEvent(event)
+  })
+  void closed.then(fencing.close, fencing.close)
   return {
     join: (group, remembers) => enqueue({ do: 'view-join', group, ...(remembers && { remembers }) }),
     open: (group, remembers) => enqueue({ do: 'view-join', group, open: true, ...(remembers && { remembers }) }),
@@ -61,6 +71,7 @@ export async function connectViews({ socket, onEvent }: ViewsOptions): Promise<V
     leave: () => sendNow({ do: 'view-leave' }),
     send: body => send('view-send', body),
     name: node => sendNow({ do: 'view-name', node }),
+    fenced: fencing.fenced,
     closed,
     close,
   }

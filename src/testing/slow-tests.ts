@@ -16,6 +16,7 @@ export const slowTests: readonly string[] = [
   'conformance/suites/tla/variants.test.ts',
   'conformance/suites/traces/recordings.test.ts',
   'conformance/suites/verdicts/simulated.test.ts',
+  'conformance/suites/views/lock-manager.test.ts',
   'conformance/suites/wire/wire.test.ts',
   'src/advise/cib/assumptions.test.ts',
   'src/advise/cib/check.test.ts',

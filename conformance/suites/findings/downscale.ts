@@ -61,6 +61,27 @@ async function applyStep(ring: Ring, step: Step): Promise<void> {
   }
 }
 
+/** One of four nodes shuts down, and is removed from the nodelist. Resolves with the votes after each step. */
+function removeNode(token: number, real: readonly number[], muster: readonly number[]): Promise<string> {
+  const quorum = ['allow_downscale: 1', 'expected_votes: 3']
+  const ring = new Ring(real, muster, { token, quorum })
+  const look = async (): Promise<string> => {
+    await ring.parted()
+    await pause(1000)
+    return votesOf(await ring.parted())
+  }
+  return on(ring, [1, 2, 3, 4], async () => {
+    const seen = [await look()]
+    await applyStep(ring, { leave: 4 })
+    seen.push(await look())
+    ring.configure({ quorum, listed: [1, 2, 3] })
+    await ring.of(1).reload()
+    seen.push(await look())
+    await applyStep(ring, { kill: 3 })
+    return [...seen, await look()].join('; ')
+  })
+}
+
 const one = (node: number): Step => ({ boot: [node] })
 const split = (...partitions: readonly (readonly number[])[]): Step => ({ split: partitions })
 const leavesAndComesBack = (node: number): readonly Step[] => [{ leave: node }, one(node)]
@@ -68,6 +89,14 @@ const inTurn = (...nodes: readonly number[]): readonly Step[] => nodes.map(one)
 
 /** Findings with allow_downscale: a node that saw another leave cleanly expects fewer votes than a node that did not. */
 export const downscaleFindings: readonly Finding[] = [
+  {
+    name: 'allow_downscale, one of four nodes leaves and is removed: four votes are expected again, as in Muster',
+    always: true,
+    play: async token => {
+      const [real, muster] = [await removeNode(token, [1, 2, 3, 4], []), await removeNode(token, [], [1, 2, 3, 4])]
+      return { shown: real === muster && real.endsWith('2- 2 of 4'), said: `corosync: ${real}. Muster: ${muster}` }
+    },
+  },
   {
     name: 'allow_downscale, three of four nodes, one leaves and comes back: one view counts by two quorums',
     always: false,

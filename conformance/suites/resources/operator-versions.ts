@@ -33,7 +33,8 @@ export function cibScenarios(
         const [exported, epoch] = [saved('exported.xml', xml), /\bepoch="(\d+)"/.exec(xml)?.[1]]
         // Pacemaker warns of a remote node that has no connection resource.
         if (!onSatellites) check('crm_verify', await pacemaker('crm_verify', '-V', '-x', exported), { prints: [/^$/] })
-        check('crm_simulate', await pacemaker('crm_simulate', '-R', '-x', exported), {
+        const simulated = onSatellites ? saved('nodes.xml', await type('cib --satellites-as-nodes')) : exported
+        check('crm_simulate', await pacemaker('crm_simulate', '-R', '-x', simulated), {
           prints: [/web\s.*Started alpha/, /Promoted: \[ \w+ \]/, /Transition Summary:\s*$/],
         })
         const edited = saved('edited.xml', banning(xml, 'alpha'))

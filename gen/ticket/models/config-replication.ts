@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, emptyMap, emptySet, size, toList, union, without } from '../../../src/core/ops.ts'
+import { alter, emptyMap, emptySet, given, size, toList, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -20,25 +20,25 @@ import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '..
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
 import {
-  type Acknowledged,
-  AcknowledgedShape,
-  type Admit,
-  AdmitShape,
-  type Author,
-  AuthorShape,
-  type Compare,
-  CompareShape,
-  type Decided,
-  DecidedShape,
-  type Publish,
-  PublishShape,
-  type Recall,
-  RecallShape,
-  type Stored,
-  StoredShape,
-  type Verdict,
-  VerdictShape,
-} from '../../ticket/config-replication.ts'
+  type CopyRead,
+  CopyReadShape,
+  type CopyWritten,
+  CopyWrittenShape,
+  type Ending,
+  type ExchangeEnded,
+  ExchangeEndedShape,
+  type OfferArrived,
+  OfferArrivedShape,
+  type PublishWanted,
+  PublishWantedShape,
+  type ReadCopy,
+  ReadCopyShape,
+  type ReplyArrived,
+  ReplyArrivedShape,
+  type WriteCopy,
+  WriteCopyShape,
+} from '../../ticket/config-exchange.ts'
+import { type Author, AuthorShape, type Verdict, VerdictShape } from '../../ticket/config-replication.ts'
 
 /**
  * Sites that edit and replicate the resources of one ticket, while the ticket moves and messages are late, lost or repeated.
@@ -74,31 +74,17 @@ export type Accepting = Rec & { readonly kind: 'Accepting'; readonly owner: Node
 
 export type Overwriting = Rec & { readonly kind: 'Overwriting'; readonly lost: SortedSet<number> }
 
-export type Step =
-  | Rec & { readonly kind: 'Ready' }
-  | Rec & { readonly kind: 'Publishing' }
+/** What the host holds for the exchange in progress. */
+export type Work_ =
+  | Rec & { readonly kind: 'Free' }
+  | Rec & { readonly kind: 'Publishes' }
   | Rec & {
-    readonly kind: 'Admitting'
+    readonly kind: 'Receives'
     readonly sender: NodeId
     readonly version: SortedMap<Author, number>
     readonly copy: Copy
   }
-  | Rec & {
-    readonly kind: 'Comparing'
-    readonly sender: NodeId
-    readonly version: SortedMap<Author, number>
-    readonly copy: Copy
-  }
-  | Rec & {
-    readonly kind: 'Writing'
-    readonly sender: NodeId
-    readonly version: SortedMap<Author, number>
-    readonly copy: Copy
-    readonly read: SortedSet<number>
-  }
-  | Rec & { readonly kind: 'Committed'; readonly sender: NodeId }
-  | Rec & { readonly kind: 'Storing'; readonly sender: NodeId }
-  | Rec & { readonly kind: 'Acknowledging'; readonly edits: SortedSet<number> }
+  | Rec & { readonly kind: 'TakesReply'; readonly edits: SortedSet<number> }
 
 export const CopyShape: RecordShape = {
   kind: 'record',
@@ -171,64 +157,42 @@ export const OverwritingShape: RecordShape = {
   fields: [{ name: 'lost', shape: { kind: 'set', of: { kind: 'int' } } }],
 }
 
-export const StepShape: EnumShape = {
+export const WorkShape: EnumShape = {
   kind: 'enum',
-  name: 'Step',
+  name: 'Work',
   cases: [
-    { name: 'Ready', fields: [] },
-    { name: 'Publishing', fields: [] },
+    { name: 'Free', fields: [] },
+    { name: 'Publishes', fields: [] },
     {
-      name: 'Admitting',
+      name: 'Receives',
       fields: [
         { name: 'sender', shape: { kind: 'node' } },
         { name: 'version', shape: { kind: 'map', key: AuthorShape, of: { kind: 'int' } } },
         { name: 'copy', shape: CopyShape },
       ],
     },
-    {
-      name: 'Comparing',
-      fields: [
-        { name: 'sender', shape: { kind: 'node' } },
-        { name: 'version', shape: { kind: 'map', key: AuthorShape, of: { kind: 'int' } } },
-        { name: 'copy', shape: CopyShape },
-      ],
-    },
-    {
-      name: 'Writing',
-      fields: [
-        { name: 'sender', shape: { kind: 'node' } },
-        { name: 'version', shape: { kind: 'map', key: AuthorShape, of: { kind: 'int' } } },
-        { name: 'copy', shape: CopyShape },
-        { name: 'read', shape: { kind: 'set', of: { kind: 'int' } } },
-      ],
-    },
-    { name: 'Committed', fields: [{ name: 'sender', shape: { kind: 'node' } }] },
-    { name: 'Storing', fields: [{ name: 'sender', shape: { kind: 'node' } }] },
-    { name: 'Acknowledging', fields: [{ name: 'edits', shape: { kind: 'set', of: { kind: 'int' } } }] },
+    { name: 'TakesReply', fields: [{ name: 'edits', shape: { kind: 'set', of: { kind: 'int' } } }] },
   ],
 }
 
 const write$ = maker<Named>('kind')
 const Copy$ = maker<Copy>('edits', 'discarded')
-const Ready$ = maker<Step>('kind')
-const Admitting$ = maker<Step>('kind', 'sender', 'version', 'copy')
-const Admit$ = maker<Admit>('kind', 'sender', 'owner', 'accepts')
-const Acknowledging$ = maker<Step>('kind', 'edits')
-const Acknowledged$ = maker<Acknowledged>('kind', 'verdict', 'version', 'force')
+const Free$ = maker<Work_>('kind')
+const Receives$ = maker<Work_>('kind', 'sender', 'version', 'copy')
+const OfferArrived$ = maker<OfferArrived>('kind', 'sender', 'owner', 'accepts', 'version', 'dryRun')
+const TakesReply$ = maker<Work_>('kind', 'edits')
+const ReplyArrived$ = maker<ReplyArrived>('kind', 'verdict', 'version', 'force')
+const CopyRead$ = maker<CopyRead>('kind', 'owner', 'record', 'recorded', 'local', 'offered')
+const Accepting$ = maker<Accepting>('kind', 'owner', 'accepts')
+const Overwriting$ = maker<Overwriting>('kind', 'lost')
+const CopyWritten$ = maker<CopyWritten>('kind', 'done', 'owner')
 const Sending$ = maker<Sending>('kind', 'owner')
 const Offer$ = maker<Offer>('kind', 'version', 'copy')
-const Comparing$ = maker<Step>('kind', 'sender', 'version', 'copy')
-const Recall$ = maker<Recall>('kind', 'version', 'recorded')
-const Compare$ = maker<Compare>('kind', 'version', 'offered', 'local')
-const Accepting$ = maker<Accepting>('kind', 'owner', 'accepts')
-const Writing$ = maker<Step>('kind', 'sender', 'version', 'copy', 'read')
+const Answer$ = maker<Ending>('kind', 'verdict')
 const Reply$ = maker<Reply>('kind', 'verdict', 'version', 'edits')
-const Overwriting$ = maker<Overwriting>('kind', 'lost')
-const Committed$ = maker<Step>('kind', 'sender')
-const Storing$ = maker<Step>('kind', 'sender')
-const Stored$ = maker<Stored>('kind', 'version', 'offered')
-const Publishing$ = maker<Step>('kind')
-const Publish$ = maker<Publish>('kind', 'owner', 'commanded', 'local')
+const Overtaken$ = maker<Ending>('kind')
+const Publishes$ = maker<Work_>('kind')
+const PublishWanted$ = maker<PublishWanted>('kind', 'commanded')
 
 export interface ReplicatingSiteConfig {
   readonly sites: SortedSet<NodeId>
@@ -243,7 +207,9 @@ export interface ReplicatingSiteState {
   readonly written: boolean
   readonly owner: NodeId | null
   readonly forcing: boolean
-  readonly step: Step
+  readonly work: Work_
+  /** The edits that the CIB had when it was read, or `None` once the write has taken effect. */
+  readonly read: SortedSet<number> | null
   readonly armed: SortedSet<Named>
 }
 
@@ -263,7 +229,8 @@ function freshOfReplicatingSite(): ReplicatingSiteState {
     written: false,
     owner: null,
     forcing: false,
-    step: Ready$({ kind: 'Ready' }),
+    work: Free$({ kind: 'Free' }),
+    read: null,
     armed: emptySet(),
   }
 }
@@ -278,7 +245,8 @@ function copyOfReplicatingSite(state: ReplicatingSiteState): Open<ReplicatingSit
     written: state.written,
     owner: state.owner,
     forcing: state.forcing,
-    step: state.step,
+    work: state.work,
+    read: state.read,
     armed: state.armed,
   }
 }
@@ -292,8 +260,10 @@ function reactOfReplicatingSite(name: string): Reaction<ReplicatingSiteWork> {
     .with('Replicate', () => (x, { body }) => onReplicate(x, body as Replicate))
     .with('Offer', () => (x, { body, from }) => onOffer(x, body as Offer, from))
     .with('Reply', () => (x, { body, from }) => onReply(x, body as Reply, from))
-    .with('Decided', () => (x, { body }) => onDecided(x, body as Decided))
+    .with('ReadCopy', () => x => onReadCopy(x))
+    .with('WriteCopy', () => x => onWriteCopy(x))
     .with('write', () => x => onWrite(x))
+    .with('ExchangeEnded', () => (x, { body }) => onExchangeEnded(x, body as ExchangeEnded))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -311,83 +281,111 @@ function onEdit(x: ReplicatingSiteWork): void {
       edits: union(state.cib.edits, setOf<number>([(self === 1 ? 1 : self === 2 ? 4 : 16) * (state.made + 1)])),
     }),
   )
-  state.made = x.wrote(4, within(state.made + 1, 0, 2, '56:5'))
+  state.made = x.wrote(4, within(state.made + 1, 0, 2, '52:5'))
 }
 
 function onReplicate(x: ReplicatingSiteWork, { force }: Replicate): void {
   const { state } = x
-  if (!x.asked(5, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(5) // one step at a time
+  if (!x.asked(5, same(state.work, Free$({ kind: 'Free' })))) return x.refuse(5) // one exchange at a time
   state.forcing = x.wrote(6, force)
   publish(x)
 }
 
 function onOffer(x: ReplicatingSiteWork, { version, copy }: Offer, sender: NodeId): void {
   const { config, state } = x
-  if (!x.asked(7, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(7) // one step at a time
-  state.step = x.wrote(8, Admitting$({ kind: 'Admitting', sender, version, copy }))
-  x.emit(Admit$({ kind: 'Admit', sender, owner: state.owner, accepts: config.accepts }))
+  if (!x.asked(7, same(state.work, Free$({ kind: 'Free' })))) return x.refuse(7) // one exchange at a time
+  state.work = x.wrote(8, Receives$({ kind: 'Receives', sender, version, copy }))
+  x.emit(OfferArrived$({
+    kind: 'OfferArrived',
+    sender,
+    owner: state.owner,
+    accepts: config.accepts,
+    version,
+    dryRun: false,
+  }))
 }
 
 function onReply(x: ReplicatingSiteWork, { verdict, version, edits }: Reply, receiver: NodeId): void {
   const { state } = x
-  if (!x.asked(9, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(9) // one step at a time
-  state.step = x.wrote(10, Acknowledging$({ kind: 'Acknowledging', edits }))
-  x.emit(Acknowledged$({ kind: 'Acknowledged', verdict, version, force: state.forcing }))
+  if (!x.asked(9, same(state.work, Free$({ kind: 'Free' })))) return x.refuse(9) // one exchange at a time
+  state.work = x.wrote(10, TakesReply$({ kind: 'TakesReply', edits }))
+  x.emit(ReplyArrived$({ kind: 'ReplyArrived', verdict, version, force: state.forcing }))
 }
 
-function onDecided(x: ReplicatingSiteWork, { verdict, version: own }: Decided): void {
+function onReadCopy(x: ReplicatingSiteWork): void {
+  const { state } = x
+  const offered: number = given(state.work, it => it.kind === 'Receives' ? sum(toList(it.copy.edits), '78:56') : 0)
+  x.emit(CopyRead$({
+    kind: 'CopyRead',
+    owner: state.owner,
+    record: state.record,
+    recorded: state.recorded,
+    local: sum(toList(state.cib.edits), '79:51'),
+    offered,
+  }))
+}
+
+function onWriteCopy(x: ReplicatingSiteWork): void {
+  const { config, state } = x
+  x.emit(Accepting$({ kind: 'Accepting', owner: state.owner, accepts: config.accepts }))
+  state.read = x.wrote(11, state.cib.edits)
+  x.arm(write, 1000)
+}
+
+/** The CIB refuses a patch for an older epoch. The member may crash before it learns of a write. */
+function onWrite(x: ReplicatingSiteWork): void {
+  const { state } = x
+  if (!x.asked(12, state.work.kind === 'Receives')) return x.refuse(12) // no offer is being written
+  const work = state.work
+  if (work.kind === 'Receives') {
+    const { version, copy } = work
+    const before2 = state.read
+    state.read = x.wrote(13, null)
+    if (x.asked(14, same(before2, state.cib.edits))) {
+      x.emit(Overwriting$({ kind: 'Overwriting', lost: without(without(state.cib.edits, copy.edits), copy.discarded) }))
+      state.cib = x.wrote(15, copy)
+      state.written = x.wrote(16, true)
+      state.record = x.wrote(17, version)
+      state.recorded = x.wrote(18, sum(toList(copy.edits), '98:19'))
+      x.arm(write, 1000)
+    } else {
+      x.emit(CopyWritten$({ kind: 'CopyWritten', done: before2 === null, owner: state.owner }))
+    }
+  } else {}
+}
+
+function onExchangeEnded(x: ReplicatingSiteWork, { ending, version: own }: ExchangeEnded): void {
   const { config, self, state } = x
-  const last2 = state.step
-  state.step = x.wrote(11, Ready$({ kind: 'Ready' }))
+  const last2 = state.work
+  state.work = x.wrote(19, Free$({ kind: 'Free' }))
   matched: {
-    if (last2.kind === 'Publishing') {
-      if (x.asked(12, verdict === 'Proceed')) {
+    if (last2.kind === 'Publishes') {
+      if (x.asked(20, same(ending, Answer$({ kind: 'Answer', verdict: 'Proceed' })))) {
         x.emit(Sending$({ kind: 'Sending', owner: state.owner }))
         x.send(Offer$({ kind: 'Offer', version: own, copy: state.cib }), without(config.sites, setOf<NodeId>([self])))
         break matched
       }
     }
-    if (last2.kind === 'Admitting') {
-      const { sender, version, copy } = last2
-      if (x.asked(13, verdict === 'Proceed')) {
-        state.step = x.wrote(14, Comparing$({ kind: 'Comparing', sender, version, copy }))
-        x.emit(Recall$({ kind: 'Recall', version: state.record, recorded: state.recorded }))
-        x.emit(Compare$({
-          kind: 'Compare',
-          version,
-          offered: sum(toList(copy.edits), '88:49'),
-          local: sum(toList(state.cib.edits), '88:81'),
-        }))
-        break matched
-      }
-    }
-    if (last2.kind === 'Comparing') {
-      const { sender: sender2, version: version2, copy: copy2 } = last2
-      if (x.asked(15, verdict === 'Proceed')) {
-        x.emit(Accepting$({ kind: 'Accepting', owner: state.owner, accepts: config.accepts }))
-        state.step = x.wrote(
-          16,
-          Writing$({ kind: 'Writing', sender: sender2, version: version2, copy: copy2, read: state.cib.edits }),
+    if (last2.kind === 'Receives') {
+      const { sender } = last2
+      if (x.asked(21, !same(ending, Overtaken$({ kind: 'Overtaken' })))) {
+        x.send(
+          Reply$({
+            kind: 'Reply',
+            verdict: ending.kind === 'Answer' ? ending.verdict : 'InSync',
+            version: own,
+            edits: state.cib.edits,
+          }),
+          sender,
         )
-        x.arm(write, 1000)
         break matched
       }
     }
-    if (last2.kind === 'Comparing') {
-      const { sender: sender3 } = last2
-      x.send(Reply$({ kind: 'Reply', verdict, version: own, edits: state.cib.edits }), sender3)
-      break matched
-    }
-    if (last2.kind === 'Storing') {
-      const { sender: sender4 } = last2
-      x.send(Reply$({ kind: 'Reply', verdict, version: own, edits: state.cib.edits }), sender4)
-      break matched
-    }
-    if (last2.kind === 'Acknowledging') {
+    if (last2.kind === 'TakesReply') {
       const { edits } = last2
-      if (x.asked(17, verdict === 'Proceed')) {
-        state.cib = x.wrote(18, alter(state.cib, { discarded: union(state.cib.discarded, edits) }))
-        state.forcing = x.wrote(19, false)
+      if (x.asked(22, same(ending, Answer$({ kind: 'Answer', verdict: 'Proceed' })))) {
+        state.cib = x.wrote(23, alter(state.cib, { discarded: union(state.cib.discarded, edits) }))
+        state.forcing = x.wrote(24, false)
         publish(x)
         break matched
       }
@@ -399,51 +397,10 @@ function onDecided(x: ReplicatingSiteWork, { verdict, version: own }: Decided): 
   }
 }
 
-/** The CIB refuses a patch for an older epoch. The member may crash before it learns of a write. */
-function onWrite(x: ReplicatingSiteWork): void {
-  const { state } = x
-  const last2 = state.step
-  state.step = x.wrote(20, Ready$({ kind: 'Ready' }))
-  matched: {
-    if (last2.kind === 'Writing') {
-      const { sender, version, copy, read } = last2
-      if (x.asked(21, same(read, state.cib.edits))) {
-        x.emit(Overwriting$({
-          kind: 'Overwriting',
-          lost: without(without(state.cib.edits, copy.edits), copy.discarded),
-        }))
-        state.cib = x.wrote(22, copy)
-        state.written = x.wrote(23, true)
-        state.record = x.wrote(24, version)
-        state.recorded = x.wrote(25, sum(toList(copy.edits), '116:21'))
-        state.step = x.wrote(26, Committed$({ kind: 'Committed', sender }))
-        x.arm(write, 1000)
-        break matched
-      }
-    }
-    if (last2.kind === 'Committed') {
-      const { sender: sender2 } = last2
-      state.step = x.wrote(27, Storing$({ kind: 'Storing', sender: sender2 }))
-      x.emit(Stored$({ kind: 'Stored', version: state.record, offered: state.recorded }))
-      break matched
-    }
-    {
-      x.ignore('it was edited meanwhile')
-      break matched
-    }
-  }
-}
-
 function publish(x: ReplicatingSiteWork): void {
   const { state } = x
-  state.step = x.wrote(0, Publishing$({ kind: 'Publishing' }))
-  x.emit(Recall$({ kind: 'Recall', version: state.record, recorded: state.recorded }))
-  x.emit(Publish$({
-    kind: 'Publish',
-    owner: state.owner,
-    commanded: true,
-    local: sum(toList(state.cib.edits), '131:56'),
-  }))
+  state.work = x.wrote(0, Publishes$({ kind: 'Publishes' }))
+  x.emit(PublishWanted$({ kind: 'PublishWanted', commanded: true }))
 }
 
 const settingsOfReplicatingSite: Settings<ReplicatingSiteConfig> = {
@@ -458,34 +415,31 @@ const settingsOfReplicatingSite: Settings<ReplicatingSiteConfig> = {
 }
 
 const sitesOfReplicatingSite: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 129, column: 5, text: 'step := Publishing', field: 'step' },
-  /* 1 */ { kind: 'assign', file, line: 51, column: 22, text: 'owner := Some(site)', field: 'owner' },
-  /* 2 */ { kind: 'when', file, line: 54, column: 10, text: 'made < 2', reason: 'the model has two edits for each site' },
-  /* 3 */ { kind: 'assign', file, line: 55, column: 5, text: 'cib.edits := cib.edits + { (if self == 1 then 1 else if self == 2 then 4 else 16) * (made + 1) }', field: 'cib' },
-  /* 4 */ { kind: 'assign', file, line: 56, column: 5, text: 'made := made + 1', field: 'made' },
-  /* 5 */ { kind: 'when', file, line: 60, column: 10, text: 'step == Ready', reason: 'one step at a time' },
-  /* 6 */ { kind: 'assign', file, line: 61, column: 5, text: 'forcing := force', field: 'forcing' },
-  /* 7 */ { kind: 'when', file, line: 66, column: 10, text: 'step == Ready', reason: 'one step at a time' },
-  /* 8 */ { kind: 'assign', file, line: 67, column: 5, text: 'step := Admitting(sender, version, copy)', field: 'step' },
-  /* 9 */ { kind: 'when', file, line: 72, column: 10, text: 'step == Ready', reason: 'one step at a time' },
-  /* 10 */ { kind: 'assign', file, line: 73, column: 5, text: 'step := Acknowledging(edits)', field: 'step' },
-  /* 11 */ { kind: 'assign', file, line: 79, column: 5, text: 'step := Ready', field: 'step' },
-  /* 12 */ { kind: 'where', file, line: 81, column: 24, text: 'verdict == Proceed' },
-  /* 13 */ { kind: 'where', file, line: 85, column: 46, text: 'verdict == Proceed' },
-  /* 14 */ { kind: 'assign', file, line: 86, column: 9, text: 'step := Comparing(sender, version, copy)', field: 'step' },
-  /* 15 */ { kind: 'where', file, line: 90, column: 46, text: 'verdict == Proceed' },
-  /* 16 */ { kind: 'assign', file, line: 92, column: 9, text: 'step := Writing(sender, version, copy, read: cib.edits)', field: 'step' },
-  /* 17 */ { kind: 'where', file, line: 97, column: 34, text: 'verdict == Proceed' },
-  /* 18 */ { kind: 'assign', file, line: 98, column: 9, text: 'cib.discarded := cib.discarded + edits', field: 'cib' },
-  /* 19 */ { kind: 'assign', file, line: 99, column: 9, text: 'forcing := false', field: 'forcing' },
-  /* 20 */ { kind: 'assign', file, line: 109, column: 5, text: 'step := Ready', field: 'step' },
-  /* 21 */ { kind: 'where', file, line: 111, column: 50, text: 'read == cib.edits' },
-  /* 22 */ { kind: 'assign', file, line: 113, column: 9, text: 'cib := copy', field: 'cib' },
-  /* 23 */ { kind: 'assign', file, line: 114, column: 9, text: 'written := true', field: 'written' },
-  /* 24 */ { kind: 'assign', file, line: 115, column: 9, text: 'record := version', field: 'record' },
-  /* 25 */ { kind: 'assign', file, line: 116, column: 9, text: 'recorded := sum(toList(copy.edits))', field: 'recorded' },
-  /* 26 */ { kind: 'assign', file, line: 117, column: 9, text: 'step := Committed(sender)', field: 'step' },
-  /* 27 */ { kind: 'assign', file, line: 121, column: 9, text: 'step := Storing(sender)', field: 'step' },
+  /* 0 */ { kind: 'assign', file, line: 61, column: 5, text: 'work := Publishes', field: 'work' },
+  /* 1 */ { kind: 'assign', file, line: 47, column: 22, text: 'owner := Some(site)', field: 'owner' },
+  /* 2 */ { kind: 'when', file, line: 50, column: 10, text: 'made < 2', reason: 'the model has two edits for each site' },
+  /* 3 */ { kind: 'assign', file, line: 51, column: 5, text: 'cib.edits := cib.edits + { (if self == 1 then 1 else if self == 2 then 4 else 16) * (made + 1) }', field: 'cib' },
+  /* 4 */ { kind: 'assign', file, line: 52, column: 5, text: 'made := made + 1', field: 'made' },
+  /* 5 */ { kind: 'when', file, line: 56, column: 10, text: 'work == Free', reason: 'one exchange at a time' },
+  /* 6 */ { kind: 'assign', file, line: 57, column: 5, text: 'forcing := force', field: 'forcing' },
+  /* 7 */ { kind: 'when', file, line: 66, column: 10, text: 'work == Free', reason: 'one exchange at a time' },
+  /* 8 */ { kind: 'assign', file, line: 67, column: 5, text: 'work := Receives(sender, version, copy)', field: 'work' },
+  /* 9 */ { kind: 'when', file, line: 72, column: 10, text: 'work == Free', reason: 'one exchange at a time' },
+  /* 10 */ { kind: 'assign', file, line: 73, column: 5, text: 'work := TakesReply(edits)', field: 'work' },
+  /* 11 */ { kind: 'assign', file, line: 84, column: 5, text: 'read := Some(cib.edits)', field: 'read' },
+  /* 12 */ { kind: 'when', file, line: 90, column: 10, text: 'work is Receives(_, version, copy)', reason: 'no offer is being written' },
+  /* 13 */ { kind: 'assign', file, line: 92, column: 5, text: 'read := None', field: 'read' },
+  /* 14 */ { kind: 'if', file, line: 93, column: 8, text: 'before == Some(cib.edits)' },
+  /* 15 */ { kind: 'assign', file, line: 95, column: 7, text: 'cib := copy', field: 'cib' },
+  /* 16 */ { kind: 'assign', file, line: 96, column: 7, text: 'written := true', field: 'written' },
+  /* 17 */ { kind: 'assign', file, line: 97, column: 7, text: 'record := version', field: 'record' },
+  /* 18 */ { kind: 'assign', file, line: 98, column: 7, text: 'recorded := sum(toList(copy.edits))', field: 'recorded' },
+  /* 19 */ { kind: 'assign', file, line: 107, column: 5, text: 'work := Free', field: 'work' },
+  /* 20 */ { kind: 'where', file, line: 109, column: 23, text: 'ending == Answer(Proceed)' },
+  /* 21 */ { kind: 'where', file, line: 113, column: 36, text: 'ending != Overtaken' },
+  /* 22 */ { kind: 'where', file, line: 118, column: 31, text: 'ending == Answer(Proceed)' },
+  /* 23 */ { kind: 'assign', file, line: 119, column: 9, text: 'cib.discarded := cib.discarded + edits', field: 'cib' },
+  /* 24 */ { kind: 'assign', file, line: 120, column: 9, text: 'forcing := false', field: 'forcing' },
 ]
 
 const rulesOfReplicatingSite: Rules<ReplicatingSiteConfig, ReplicatingSiteState> = {
@@ -497,17 +451,18 @@ const rulesOfReplicatingSite: Rules<ReplicatingSiteConfig, ReplicatingSiteState>
     { name: 'written', shape: { kind: 'bool' }, durable: true },
     { name: 'owner', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'forcing', shape: { kind: 'bool' }, durable: false },
-    { name: 'step', shape: StepShape, durable: false },
+    { name: 'work', shape: WorkShape, durable: false },
+    { name: 'read', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'int' } } }, durable: false },
   ],
   fresh: freshOfReplicatingSite,
   react: reactOfReplicatingSite,
   draft: (before, write) => produce<ReplicatingSiteState, Open<ReplicatingSiteState>>(before, write),
 }
 
-/** A site's CIB, and the steps that `src/runtime/tickets/replication` performs around the decisions. */
+/** A site's CIB, and the host that carries its messages. */
 export const ReplicatingSite: Machine<ReplicatingSiteConfig, ReplicatingSiteState, {
-  hears: OwnerIs | Edit | Replicate | Decided,
-  emits: Recall | Publish | Admit | Acknowledged | Sending | Compare | Accepting | Overwriting | Stored,
+  hears: OwnerIs | Edit | Replicate | ReadCopy | WriteCopy | ExchangeEnded,
+  emits: PublishWanted | OfferArrived | ReplyArrived | CopyRead | Accepting | Overwriting | CopyWritten | Sending,
   messages: Offer | Reply,
 }> = {
   kind: 'machine',
@@ -519,18 +474,17 @@ export const ReplicatingSite: Machine<ReplicatingSiteConfig, ReplicatingSiteStat
   state: rulesOfReplicatingSite.state,
   timers: [{ kind: 'record', name: 'write', tag: true, fields: [] }],
   receives: [OfferShape, ReplyShape],
-  hears: [OwnerIsShape, EditShape, ReplicateShape, DecidedShape],
+  hears: [OwnerIsShape, EditShape, ReplicateShape, ReadCopyShape, WriteCopyShape, ExchangeEndedShape],
   sends: [OfferShape, ReplyShape],
   emits: [
-    RecallShape,
-    PublishShape,
-    AdmitShape,
-    AcknowledgedShape,
-    SendingShape,
-    CompareShape,
+    PublishWantedShape,
+    OfferArrivedShape,
+    ReplyArrivedShape,
+    CopyReadShape,
     AcceptingShape,
     OverwritingShape,
-    StoredShape,
+    CopyWrittenShape,
+    SendingShape,
   ],
   sites: sitesOfReplicatingSite,
   rules: rulesOfReplicatingSite,
@@ -594,10 +548,10 @@ const settingsOfConfigKept: Settings<ConfigKeptConfig> = {
 }
 
 const sitesOfConfigKept: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 138, column: 54, text: 'owner ?? node == node' },
-  /* 1 */ { kind: 'assert', file, line: 140, column: 31, text: 'owner != Some(node)' },
-  /* 2 */ { kind: 'assert', file, line: 141, column: 21, text: 'accepts' },
-  /* 3 */ { kind: 'assert', file, line: 143, column: 53, text: 'lost == {}' },
+  /* 0 */ { kind: 'assert', file, line: 131, column: 54, text: 'owner ?? node == node' },
+  /* 1 */ { kind: 'assert', file, line: 133, column: 31, text: 'owner != Some(node)' },
+  /* 2 */ { kind: 'assert', file, line: 134, column: 21, text: 'accepts' },
+  /* 3 */ { kind: 'assert', file, line: 136, column: 53, text: 'lost == {}' },
 ]
 
 const rulesOfConfigKept: Rules<ConfigKeptConfig, ConfigKeptState> = {

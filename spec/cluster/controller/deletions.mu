@@ -4,7 +4,8 @@
 /// merge their records on a new ring. A ring before `deletionProtocol` plans without them.
 
 use policy/cib: Cib, Deletion
-use cluster/deletions: deletionsBetween, stillDeleted, unfinished, withLaterSuccessors
+use cluster/deletions: deletionOfStray, deletionsBetween, stillDeleted, unfinished, withLaterSuccessors
+use cluster/outcomes: Job
 use cluster/peers: isClean
 use cluster/versions: deletionProtocol, successorsProtocol
 
@@ -20,6 +21,13 @@ part of Controller {
     }
     deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)
     shareDeletions()
+  }
+
+  /// A daemon has inherited a resource that its CIB lacks, and its disk may have missed the change that added it.
+  routine recordStray(job: Job) {
+    when ringProtocol >= successorsProtocol and no one in deletions: job.name in one.operations
+      else "its deletion is on record"
+    deletions := deletions + deletionOfStray(job, replica.cluster.cib)
   }
 
   routine addDeletions(known: set<Deletion>) {

@@ -37,6 +37,7 @@ part of Controller {
       if changed or not isConfigured(job, replica.cluster.cib) {
         execute(job, None, -1)
         outdateOwn({ job.name })
+        if mayBeOutdated and not isConfigured(job, replica.cluster.cib) { recordStray(job) }
       }
     }
   }

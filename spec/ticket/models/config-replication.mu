@@ -1,7 +1,8 @@
 /// Sites that edit and replicate the resources of one ticket, while the ticket moves and messages are late, lost or repeated.
 
-use ticket/config-replication: Acknowledged, Admit, Compare, ConfigReplica, Decided, Publish, Recall, Stored, Verdict,
-  Version
+use ticket/config-replication: ConfigReplica, Verdict, Version
+use ticket/config-exchange: ConfigExchange, CopyRead, CopyWritten, Ending, ExchangeEnded, OfferArrived, PublishWanted,
+  ReadCopy, ReplyArrived, WriteCopy
 
 /// A copy is the set of the edits that led to it. Each is a power of two, so the sum is a digest. `discarded` are those that an
 /// operator has discarded by forcing.
@@ -18,17 +19,10 @@ signal Sending(owner: Node?)
 signal Accepting(owner: Node?, accepts: bool)
 signal Overwriting(lost: set<int>)
 
-type Step =
-  | Ready
-  | Publishing
-  | Admitting(sender: Node, version: Version, copy: Copy)
-  | Comparing(sender: Node, version: Version, copy: Copy)
-  | Writing(sender: Node, version: Version, copy: Copy, read: set<int>)
-  | Committed(sender: Node)
-  | Storing(sender: Node)
-  | Acknowledging(edits: set<int>)
+/// What the host holds for the exchange in progress.
+type Work = Free | Publishes | Receives(sender: Node, version: Version, copy: Copy) | TakesReply(edits: set<int>)
 
-/// A site's CIB, and the steps that `src/runtime/tickets/replication` performs around the decisions.
+/// A site's CIB, and the host that carries its messages.
 machine ReplicatingSite {
   config {
     sites: set<Node>
@@ -44,7 +38,9 @@ machine ReplicatingSite {
   state {
     owner: Node? = None
     forcing: bool = false
-    step: Step = Ready
+    work: Work = Free
+    /// The edits that the CIB had when it was read, or `None` once the write has taken effect.
+    read: set<int>? = None
   }
   timer write = 1s
 
@@ -57,44 +53,69 @@ machine ReplicatingSite {
   }
 
   on Replicate(force) {
-    when step == Ready else "one step at a time"
+    when work == Free else "one exchange at a time"
     forcing := force
     publish()
   }
+  routine publish() {
+    work := Publishes
+    emit PublishWanted(commanded: true)
+  }
 
   on Offer(version, copy) from sender {
-    when step == Ready else "one step at a time"
-    step := Admitting(sender, version, copy)
-    emit Admit(sender: sender, owner: owner, accepts: config.accepts)
+    when work == Free else "one exchange at a time"
+    work := Receives(sender, version, copy)
+    emit OfferArrived(sender: sender, owner: owner, accepts: config.accepts, version: version)
   }
 
   on Reply(verdict, version, edits) from receiver {
-    when step == Ready else "one step at a time"
-    step := Acknowledging(edits)
-    emit Acknowledged(verdict: verdict, version: version, force: forcing)
+    when work == Free else "one exchange at a time"
+    work := TakesReply(edits)
+    emit ReplyArrived(verdict: verdict, version: version, force: forcing)
   }
 
-  on Decided(verdict, version: own) {
-    let last = step
-    step := Ready
+  on ReadCopy {
+    let offered = if work is Receives(_, _, copy) then sum(toList(copy.edits)) else 0
+    emit CopyRead(owner, record, recorded, local: sum(toList(cib.edits)), offered: offered)
+  }
+
+  on WriteCopy {
+    emit Accepting(owner: owner, accepts: config.accepts)
+    read := Some(cib.edits)
+    arm write
+  }
+
+  /// The CIB refuses a patch for an older epoch. The member may crash before it learns of a write.
+  on write {
+    when work is Receives(_, version, copy) else "no offer is being written"
+    let before = read
+    read := None
+    if before == Some(cib.edits) {
+      emit Overwriting(lost: cib.edits - copy.edits - copy.discarded)
+      cib := copy
+      written := true
+      record := version
+      recorded := sum(toList(copy.edits))
+      arm write
+    } else {
+      emit CopyWritten(done: before == None, owner: owner)
+    }
+  }
+
+  on ExchangeEnded(ending, version: own) {
+    let last = work
+    work := Free
     match last {
-      Publishing where verdict == Proceed => {
+      Publishes where ending == Answer(Proceed) => {
         emit Sending(owner: owner)
         send Offer(version: own, copy: cib) to config.sites - { self }
       }
-      Admitting(sender, version, copy) where verdict == Proceed => {
-        step := Comparing(sender, version, copy)
-        emit Recall(version: record, recorded: recorded)
-        emit Compare(version: version, offered: sum(toList(copy.edits)), local: sum(toList(cib.edits)))
-      }
-      Comparing(sender, version, copy) where verdict == Proceed => {
-        emit Accepting(owner: owner, accepts: config.accepts)
-        step := Writing(sender, version, copy, read: cib.edits)
-        arm write
-      }
-      Comparing(sender, _, _) => send Reply(verdict, version: own, edits: cib.edits) to sender
-      Storing(sender) => send Reply(verdict, version: own, edits: cib.edits) to sender
-      Acknowledging(edits) where verdict == Proceed => {
+      Receives(sender, _, _) where ending != Overtaken => send Reply(
+        if ending is Answer(verdict) then verdict else InSync,
+        version: own,
+        edits: cib.edits
+      ) to sender
+      TakesReply(edits) where ending == Answer(Proceed) => {
         cib.discarded := cib.discarded + edits
         forcing := false
         publish()
@@ -102,37 +123,9 @@ machine ReplicatingSite {
       _ => ignore "the exchange is over"
     }
   }
-
-  /// The CIB refuses a patch for an older epoch. The member may crash before it learns of a write.
-  on write {
-    let last = step
-    step := Ready
-    match last {
-      Writing(sender, version, copy, read) where read == cib.edits => {
-        emit Overwriting(lost: cib.edits - copy.edits - copy.discarded)
-        cib := copy
-        written := true
-        record := version
-        recorded := sum(toList(copy.edits))
-        step := Committed(sender)
-        arm write
-      }
-      Committed(sender) => {
-        step := Storing(sender)
-        emit Stored(version: record, offered: recorded)
-      }
-      _ => ignore "it was edited meanwhile"
-    }
-  }
-
-  routine publish() {
-    step := Publishing
-    emit Recall(version: record, recorded: recorded)
-    emit Publish(owner: owner, commanded: true, local: sum(toList(cib.edits)))
-  }
 }
 
-stack ReplicatingSites = ConfigReplica, ReplicatingSite
+stack ReplicatingSites = ConfigReplica, ConfigExchange, ReplicatingSite
 
 monitor ConfigKept {
   on Sending(owner) at node { assert onlyOwnerSends: owner ?? node == node }

@@ -24,6 +24,7 @@ function editing(verb: Verb): Verb {
 function exporting(verb: Verb): Verb {
   return verb
     .option('--no-status', 'export the configuration only')
+    .option('--satellites-as-nodes', 'for crm_simulate, which otherwise takes satellites for lost nodes')
     .option('--epoch <n>', 'export this version from the history', wholeNumber)
 }
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { NodeId } from '../../core/machine.ts'
+import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
 import type { Peer } from '../../runtime/tickets/clients/answers.ts'
@@ -40,12 +40,12 @@ export function boothServices(
       if (file !== undefined) throw new Error(`--replication: ${error}`)
       return { requests: { 'ticket-replicate': () => ({ error }) } }
     }
-    const { replicationService } = await import('../../runtime/tickets/replication/service.ts')
+    const { replicaMachines, replicationService } = await import('../../runtime/tickets/replication/service.ts')
     const { siteCib } = await import('../../runtime/tickets/replication/site-cib.ts')
-    const machine = (await generatedMachines(['ConfigReplica'])).get('ConfigReplica')
-    if (!machine) throw new Error('there is no machine for replication: npm run gen')
+    const machines = await generatedMachines(replicaMachines)
+    if (machines.size < replicaMachines.length) throw new Error('there is no machine for replication: npm run gen')
     return replicationService(daemon, {
-      machine,
+      machineOf: name => machines.get(name) as AnyMachine,
       self,
       sites,
       channel,

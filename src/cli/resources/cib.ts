@@ -1,4 +1,5 @@
 import { whyNoPatchset } from '../../formats/cib/patchset-apply.ts'
+import { printVerbatim, readVerbatim } from '../../formats/cib/verbatim.ts'
 import { type Element, limits, readXml } from '../../formats/cib/xml.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { xmlTextIn } from '../../formats/input/xml-text.ts'
@@ -24,6 +25,7 @@ interface CibOptions extends ChangeOptions {
   readonly state: string
   /** False with `--no-status`. */
   readonly status: boolean
+  readonly satellitesAsNodes?: boolean
   readonly epoch?: number
   readonly replace?: string
   readonly patch?: string
@@ -36,7 +38,7 @@ interface CibOptions extends ChangeOptions {
 
 const editing = [...changeOptions, 'ifEpoch', 'message']
 const takes = {
-  none: ['noStatus', 'epoch'],
+  none: ['noStatus', 'satellitesAsNodes', 'epoch'],
   history: [],
   replace: [...editing, 'force'],
   patch: [...editing, 'force'],
@@ -56,10 +58,20 @@ export function run(options: CibOptions): Promise<number> {
   })
 }
 
-async function exportCib(node: Ask, { status, epoch, json }: CibOptions): Promise<number> {
+async function exportCib(node: Ask, { status, satellitesAsNodes, epoch, json }: CibOptions): Promise<number> {
   const answer = await node<{ readonly xml: string }>({ do: 'cib', epoch, status: status && epoch === undefined })
-  process.stdout.write(json ? `${JSON.stringify(answer)}\n` : answer.xml)
+  const xml = satellitesAsNodes ? withSatellitesAsNodes(answer.xml) : answer.xml
+  process.stdout.write(json ? `${JSON.stringify({ ...answer, xml })}\n` : xml)
   return codes.done
+}
+
+/** Pacemaker takes a remote node without a connection resource for a lost one. */
+function withSatellitesAsNodes(xml: string): string {
+  const asMember = (one: Element): Element =>
+    one.name === 'node' && one.attributes.type === 'remote'
+      ? { ...one, attributes: { ...one.attributes, type: 'member' } }
+      : { ...one, children: one.children.map(asMember) }
+  return printVerbatim(asMember(readVerbatim(xml, 'the CIB').root as Element))
 }
 
 async function showHistory(node: Ask, { json }: CibOptions): Promise<number> {

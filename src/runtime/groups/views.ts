@@ -1,3 +1,4 @@
+import type { Departure, Published } from '../../../gen/groups/view-filter-messages.ts'
 import { tags } from '../../../gen/tags.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
@@ -9,7 +10,7 @@ import type { ViewRequest } from '../protocol/request.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { type Answer, refusalOf, submitAll } from './answers.ts'
 import type { Listener } from './listeners.ts'
-import { causes, reasons, type Stamp, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
+import { causes, reasons, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
 import { keyOfClient, keyOfGroup } from './view-status.ts'
 
 /** Connects this node's processes in groups with views to `spec/groups/views.mu`. */
@@ -29,11 +30,6 @@ interface ViewPorts {
   readonly sendSignal: (signal: Named) => boolean
   /** Sends a client one line, given without its newline. */
   readonly sendLine: (client: number, line: string) => void
-}
-
-interface Position {
-  readonly at: Stamp
-  readonly position: number
 }
 
 /** The outcome of a request, collected while its step runs. */
@@ -102,6 +98,14 @@ export function createViews({ node, state, sendSignal, sendLine }: ViewPorts): V
 /** The signals that are forwarded to the process. */
 const events = new Set(['ViewEvent', 'ViewDeliver', 'ViewDropped', 'ViewLeft'])
 
+/** The first three are the reasons of process groups. */
+const departureReasons: Readonly<Record<Departure, string>> = {
+  AskedToLeave: 'leave',
+  ProcessEnded: 'procdown',
+  NodeLost: 'nodedown',
+  WasEvicted: 'evicted',
+}
+
 const noViews = { error: 'this node has no groups with views' }
 
 function signalOf(client: number, request: Exclude<ViewRequest, { readonly do: 'view-name' | 'view-send' }>): Named {
@@ -129,10 +133,17 @@ function eventOf(signal: Named): Json | undefined {
   const fields = signal as unknown
   switch (signal.kind) {
     case 'ViewEvent': {
-      const { position, event } = fields as { readonly position: Position; readonly event: ViewEvent }
+      const { position, event, departures, down } = fields as Published
       const { at } = position
       const stamp = { ring: ringName(at.ring), round: at.round, position: position.position }
-      return { ...membershipOf(event), stamp }
+      const why = [...departures].map(([node, reason]) => ({ node, reason: departureReasons[reason] }))
+      const isTold = down.size > 0 && (event.kind === 'Installs' || event.kind === 'QuorumIs')
+      return {
+        ...membershipOf(event),
+        ...(why.length > 0 && { departures: why }),
+        ...(isTold && { down: down.items }),
+        stamp,
+      }
     }
     case 'ViewDeliver': {
       const { view, body, node } = fields as { readonly view: ViewId; readonly body: string; readonly node: NodeId }

@@ -1,6 +1,6 @@
 import { fallbackProtocol } from '../../../gen/cluster/versions.ts'
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
-import { renewalOf } from '../../formats/booth/tickets.ts'
+import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
 import { controllerAt, inMaintenance, isQuorate } from './daemon-state.ts'
 import { votersAt } from './registry-files.ts'
 import { isFencingFault } from './schedule.ts'
@@ -16,8 +16,10 @@ export interface Assumptions {
   readonly sample: () => void
   /** Whether the member could not renew its lease, and the site could not stop or fence this machine in the last `acquire-after`. */
   readonly excuses: (machine: Machine) => boolean
-  /** Whether all clocks of a machine of this site have stood still, and the site has had no time to learn of that and to stop. */
+  /** Whether a machine of this site was paused without its timers counting that, and the site has had no time to learn of it and to stop. */
   readonly isUnaware: (site: Site) => boolean
+  /** The same, if even its wall clock stood still. Nothing then keeps the site from starting a resource meanwhile. */
+  readonly isBlind: (site: Site) => boolean
 }
 
 /** The time needed for a membership change, a fencing and a stop, with the timeouts of two-site setups. */
@@ -27,9 +29,8 @@ export function watchAssumptions(world: World): Assumptions {
   const { booth } = world.setup
   const ticket = booth?.conf.tickets[0]
   if (!booth || !ticket || booth.manual)
-    return { sample: () => undefined, excuses: () => false, isUnaware: () => false }
+    return { sample: () => undefined, excuses: () => false, isUnaware: () => false, isBlind: () => false }
   const { now } = world.clock
-  const [{ expire, timeout, acquireAfter }, renewal] = [ticket, renewalOf(ticket)]
   const records = world.machines.map(() => ({
     disruptedAt: 0,
     clearableAt: 0,
@@ -40,8 +41,6 @@ export function watchAssumptions(world: World): Assumptions {
   const recordOf = (machine: Machine) => records[machine.index] as (typeof records)[0]
   const leaseEnds = new Map<Site | undefined, number>()
   const handedOver = new Set<Machine>()
-  /** For a site whose clocks have stood still: the time missed so far, and when it will have asked the others or its lease ends. */
-  const frozen = new Map<Site, { missed: number; asksBy: number; readonly endsBy: number }>()
   const disrupt = ({ site }: Machine): void => {
     for (const one of site?.machines ?? []) recordOf(one).disruptedAt = now()
   }
@@ -60,17 +59,9 @@ export function watchAssumptions(world: World): Assumptions {
     return isRunning(member, 'booth') && 2 * (answering.length + 1) > voters.length
   }
 
-  function noteFreeze(site: Site): void {
-    const missed = site.machines.reduce((sum, one) => sum + one.stoodStill.wall, 0)
-    const [before, asksBy] = [frozen.get(site), now() + renewal + 2 * timeout]
-    if (missed > (before?.missed ?? 0)) frozen.set(site, { missed, asksBy, endsBy: now() + 1.02 * expire })
-    else if (before) Object.assign(before, { missed }, now() < before.asksBy && !canRenew(site) && { asksBy })
-  }
-  function isUnaware(site: Site): boolean {
-    noteFreeze(site)
-    const { asksBy = Number.NEGATIVE_INFINITY, endsBy = 0 } = frozen.get(site) ?? {}
-    return now() < Math.min(asksBy, endsBy) + acquireAfter
-  }
+  const pauses = { ticket, now, canRenew }
+  const isUnaware = watchPauses(pauses, ({ stoodStill }) => stoodStill.monotonic - stoodStill.suspended)
+  const isBlind = watchPauses(pauses, ({ stoodStill }) => stoodStill.wall)
 
   world.observers.push({
     role: (machine, resource, _, active) => {
@@ -95,7 +86,8 @@ export function watchAssumptions(world: World): Assumptions {
   return {
     sample: () => {
       for (const site of world.sites) {
-        noteFreeze(site)
+        isUnaware(site)
+        isBlind(site)
         const links = site.machines
           .flatMap(a => site.machines.map(b => isRunning(a, 'node') && connected(world, a, b)))
           .join()
@@ -109,6 +101,7 @@ export function watchAssumptions(world: World): Assumptions {
       }
     },
     isUnaware,
+    isBlind,
     excuses: machine => {
       if (machine.site && isUnaware(machine.site)) return true
       const { renewalFailedAt, activatedAt, clearableAt } = recordOf(machine)
@@ -116,6 +109,31 @@ export function watchAssumptions(world: World): Assumptions {
       if (now() < (leaseEnds.get(machine.site) ?? 0) + 0.98 * ticket.acquireAfter) return false
       return renewalFailedAt > activatedAt - ticket.expire && clearableAt - clearingTime < now() - ticket.acquireAfter
     },
+  }
+}
+
+/**
+ * Returns a test of whether a site may still act on its lease from before a pause, and has to be asked at each tick. That ends
+ * `acquire-after` after its first renewal that could reach a majority, or after the rest of that lease.
+ */
+function watchPauses(
+  {
+    ticket,
+    now,
+    canRenew,
+  }: { readonly ticket: TicketConf; readonly now: () => number; readonly canRenew: (site: Site) => boolean },
+  missedBy: (machine: Machine) => number,
+): (site: Site) => boolean {
+  const records = new Map<Site, { missed: number; asksBy: number; endsBy: number }>()
+  return site => {
+    const record = records.get(site) ?? { missed: 0, asksBy: Number.NEGATIVE_INFINITY, endsBy: 0 }
+    records.set(site, record)
+    const missed = site.machines.reduce((sum, one) => sum + missedBy(one), 0)
+    if (missed > record.missed) record.endsBy = now() + 1.02 * ticket.expire
+    if (missed > record.missed || (now() < record.asksBy && !canRenew(site)))
+      record.asksBy = now() + renewalOf(ticket) + 2 * ticket.timeout
+    record.missed = missed
+    return now() < Math.min(record.asksBy, record.endsBy) + ticket.acquireAfter
   }
 }
 

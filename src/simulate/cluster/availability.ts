@@ -94,7 +94,8 @@ function hasHealthyQuorum(world: World, machine: Machine): boolean {
   const needsAll = (controllerAt(machine)?.ringProtocol ?? 0) < diskQuorumProtocol
   if (needsAll && membersOf(machine).some(one => hadFault(world, one, diskKinds, diskAftermath))) return false
   const { twoNode, device } = currentConf.quorum
-  return 2 * healthy.length + Number(twoNode === true || device !== undefined) > machines.length
+  const deviceVotes = device !== undefined && !hadFault(world, machine, ['device-unreachable'], 0)
+  return 2 * healthy.length + Number(twoNode === true || deviceVotes) > machines.length
 }
 
 function isHealthy(world: World, machine: Machine): boolean {

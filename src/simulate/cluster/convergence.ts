@@ -4,11 +4,12 @@ import { absenceTexts } from '../../runtime/tickets/cib-calls.ts'
 import type { MemberStatus } from '../../runtime/tickets/member.ts'
 import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
 import { viewOf } from '../../runtime/tickets/view.ts'
+import type { Assumptions } from './assumptions.ts'
 import { isQuorate } from './daemon-state.ts'
 import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
 import { votersAt } from './registry-files.ts'
-import { faultOn, isRunning, type Machine, memberOf, type Process, violate, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, memberOf, type Process, type Site, violate, type World } from './world.ts'
 
 /** Feeds the monitor of `spec/ticket/properties/convergence.mu`. */
 interface Convergence {
@@ -23,7 +24,12 @@ interface Member {
   readonly status: TicketStatus
 }
 
-export function watchConvergence(world: World, oracle: Oracle, operator: Operator): Convergence {
+export function watchConvergence(
+  world: World,
+  oracle: Oracle,
+  operator: Operator,
+  { isUnaware }: Assumptions,
+): Convergence {
   const { booth } = world.setup
   if (!booth) return { hasConverged: () => true, sample: () => undefined }
   /** Members that have seen their cluster with quorum, or have answered an operator's command. */
@@ -79,7 +85,9 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
       if (process && hasCluster(machine)) responsible.add(process)
     }
     // `GrantsApart` checks only the grants in the CIBs, which end with their leases whatever the members believe.
-    const owners = booth?.manual ? [] : hosts.map(memberOf).filter(believesItOwns)
+    const owners = booth?.manual
+      ? []
+      : hosts.map(memberOf).filter(one => believesItOwns(one) && !isUnaware(one.site as Site))
     if (owners.length > 1)
       violate(world, 'oneOwner', `${owners.map(one => one.name).join(' and ')} each report that they own the ticket`)
   }

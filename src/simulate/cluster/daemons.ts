@@ -275,8 +275,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
       isSite,
       handler: handlerOf(world, listed, options.system.clock),
       ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
-      ...(replicated &&
-        machine.site && { services: [simulatedReplication(spec('ConfigReplica'), machine, self, sites)] }),
+      ...(replicated && machine.site && { services: [simulatedReplication(spec, machine, self, sites)] }),
       ...(machine.site && { cib: () => nodeCib(folders.node, options.system) }),
     })
   }

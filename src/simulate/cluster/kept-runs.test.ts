@@ -88,5 +88,13 @@ test("the survivor of a pair keeps DRBD's ban, although the fenced node has made
 test('an isolated node stops its deleted resources in their order when it returns', async () => {
   const { violation, log } = await replay('deleted-on-isolated', 'shrunk', { predict })
   expect(violation).toBeUndefined()
-  expect(log).toMatch(/a4: this node was reported as fenced.*a4: .text-5-0 is no longer active.*a4: .text-4-0 is no longer/s)
+  expect(log).toMatch(
+    /a4: this node was reported as fenced.*a4: .text-5-0 is no longer active.*a4: .text-4-0 is no longer/s,
+  )
+})
+
+test('a resource waits for its later name, if a hung disk has missed the renaming', async () => {
+  const { violation, log } = await replay('unsaved-rename', 'shrunk', { predict })
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/text-1-2 runs here.*text-1-2 is no longer active.*text-1-0 is active/s)
 })

@@ -44,7 +44,7 @@ export interface Oracle {
 }
 
 /** `excuses`: whether the assumptions no longer require this machine to have stopped what depends on the ticket. */
-export function createOracle(world: World, spec: Spec, { excuses, isUnaware }: Assumptions): Oracle {
+export function createOracle(world: World, spec: Spec, { excuses, isBlind }: Assumptions): Oracle {
   const named = monitors.map(name => ({ name }))
   const [allSites, perSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
   const local = new Map(world.sites.map(site => [site, watchers(perSite, spec)]))
@@ -87,7 +87,7 @@ export function createOracle(world: World, spec: Spec, { excuses, isUnaware }: A
     }
     checkOpposites(world, machine, resource, promoted)
     const holders = holdersOf(isShared(world, resource, promoted) ? world : site, resource, promoted)
-    for (const other of holders.filter(one => one.site !== site && (excuses(one) || isUnaware(site)))) {
+    for (const other of holders.filter(one => one.site !== site && (excuses(one) || isBlind(site)))) {
       excused++
       world.log(other.name, `[still has ${resource}: the faults exceed the assumptions]`)
       sendSignal(allSites, { kind: 'Deactivated', role }, other.index)

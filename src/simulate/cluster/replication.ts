@@ -15,14 +15,14 @@ import { folders, isRunning, type Machine, type Site, violate, type World } from
 
 /** The replication service of a site's member. It accepts copies and sends each change. */
 export function simulatedReplication(
-  replica: AnyMachine,
+  machineOf: (name: string) => AnyMachine,
   machine: Machine,
   self: NodeId,
   sites: ReadonlyMap<NodeId, string>,
 ): (member: Member) => readonly Service[] {
   return ({ daemon, configuration, hosts }) => [
     replicationService(daemon, {
-      machine: replica,
+      machineOf,
       self,
       sites: () => sites,
       channel: configuration as ConfigurationChannel,

@@ -96,7 +96,7 @@ export async function runSchedule(
   const [sampleAvailability, checkReplicas] = [watchAvailability(world), watchReplicas(world)]
   const harmlessSteps = watchHarmlessSteps(world)
   if (records) recordDaemons(world)
-  const convergence = watchConvergence(world, oracle, operator)
+  const convergence = watchConvergence(world, oracle, operator, assumptions)
   const clients = runSatelliteClients(world, spec)
   observe?.(world)
   const supervise = supervisor(world, spec)

@@ -8,6 +8,7 @@ import { emitModule, generatedModules } from '../../emit/module.ts'
 import { filesChangedBy, mutated } from '../../lang/mutate.ts'
 import type { TModule, TMutant } from '../../lang/typed.ts'
 import { memberMachines } from '../../runtime/tickets/configure.ts'
+import { replicaMachines } from '../../runtime/tickets/replication/service.ts'
 import { closure, generatedMachines, loadSpecs, readSources, shippedFolder } from '../../spec-loader/load.ts'
 import { controllerParentMachines, controllerStack, remoteMachines } from '../../spec-loader/stacks.ts'
 import type { Spec } from './daemons.ts'
@@ -18,7 +19,7 @@ import { satelliteMonitors } from './satellite-clients.ts'
 export async function shippedSpec(): Promise<Spec> {
   const machines = await generatedMachines([
     ...memberMachines,
-    'ConfigReplica',
+    ...replicaMachines,
     ...monitors,
     ...remoteMachines,
     ...satelliteMonitors,

@@ -26,6 +26,7 @@ type Any = Rec & Record<string, any>
  *     Leaves  incarnation 8
  *     App     id, body
  *     Down    stamp, nodes 2+, witnessed 1
+ *     Resigns incarnation 8
  *     stamp   rep 4, sequence 8, round 4
  *     id      stamp, generation 8
  *     members count 2, each with node 4, incarnation 8
@@ -35,7 +36,7 @@ type Any = Rec & Record<string, any>
 const magic = 0x4d56
 const version = 1
 const opened = 2
-const kinds = ['', 'State', 'Ready', 'Named', 'Enters', 'Leaves', 'App', 'Down'] as const
+const kinds = ['', 'State', 'Ready', 'Named', 'Enters', 'Leaves', 'App', 'Down', 'Resigns'] as const
 const standings = ['Clean', 'Active', 'Evicted', 'Left'] as const
 const bits = { quorate: 1, steady: 2, view: 4, memory: 8 } as const
 const allBits = 15
@@ -80,6 +81,7 @@ function encode(message: Any): Uint8Array {
     case 'Enters':
       return begin(0).done()
     case 'Leaves':
+    case 'Resigns':
       return begin(8).sequence(message.incarnation).done()
     case 'App': {
       const body = bytesOfLatin1(message.body)
@@ -163,6 +165,7 @@ function fieldsOf(kind: (typeof kinds)[number], from: PackedReader): Readonly<Re
     case 'Named':
       return { at: stamp(from), winner: node(from) }
     case 'Leaves':
+    case 'Resigns':
       return { incarnation: counter(from) }
     case 'App':
       return { view: id(from), body: latin1(from.rest()) }

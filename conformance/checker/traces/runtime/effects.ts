@@ -45,7 +45,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   ],
   'what the runtime reads or computes for the machines': [
     'ReadClock', 'DateEvent', 'CheckSpace', 'CibWanted', 'CompareParameters', 'AbandonPlan', 'Planned', 'PayloadQueued',
-    'ReadCib', 'SurveyCluster', 'Prepare', tags.ParametersSupplied,
+    'ReadCib', 'ReadCopy', 'WriteCopy', 'ExchangeEnded', 'SurveyCluster', 'Prepare', tags.ParametersSupplied,
   ],
   'the files beside the state': [
     'SaveCib', 'FirstCib', 'RemoteStarted', 'StateSetAside', 'Superseded', 'Discarded', 'Loaded', 'Reconfigured',

@@ -10,7 +10,7 @@ import { lacksFenceDevice, optionsOf } from '../../../../gen/policy/unpack/optio
 import { applyEvent, cleanUpResources } from '../../../../gen/survival/faults.ts'
 import { type ReactionResult, violationsIn } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
-import { type ClusterState, members } from '../../../../gen/survival/situation.ts'
+import { type ClusterState, isUp } from '../../../../gen/survival/situation.ts'
 import { tags } from '../../../../gen/tags.ts'
 import { List, rec, same, setOf } from '../../../core/value.ts'
 import { nothingForcesRestart, outdatedDigest } from '../../../formats/cib/digest.ts'
@@ -249,7 +249,7 @@ function cleansNothing({ start }: Scope, { cleanup }: Proposal): boolean {
 function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Proposal): ClusterState {
   const { cib } = start
   const host = cib.nodes.items.findIndex(one => one.name === fence)
-  if (members(cib).has(host))
+  if (cib.nodes.items.some(one => one.name === fence && isUp(one)))
     return applyEvent(start, planOf(cib).survey, site, rec({ kind: 'NodeLost' as const, host }))
   const clean = cleanUpResources(start, setOf(cleanup?.resources ?? [])).cib.nodes
   const nodes = cib.nodes.items.map((one, at) => {

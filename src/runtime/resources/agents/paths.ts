@@ -14,6 +14,8 @@ export interface AgentPaths {
   readonly state?: string | undefined
   /** The folder with Pacemaker's tools for OCF agents. */
   readonly tools?: string | undefined
+  /** The systemd units as which this daemon may run. */
+  readonly ownUnits: readonly string[]
   /** The PATH of every program that the executor runs. */
   readonly path: string
 }

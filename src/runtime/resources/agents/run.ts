@@ -17,6 +17,7 @@ import { realAgents } from './system.ts'
 import { runSystemd } from './systemd.ts'
 
 export interface ExecutorOptions {
+  readonly ownUnits?: readonly string[]
   readonly system?: AgentSystem
   readonly witness?: Witness | undefined
   /** For the witness: compares a process with the CIB. */
@@ -74,6 +75,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     fenceFolders: options.fenceFolders ?? ['/usr/sbin'],
     initFolder: options.initFolder ?? '/etc/init.d',
     path: options.path ?? systemPath,
+    ownUnits: options.ownUnits ?? ['muster.service'],
     tools: options.tools,
     state: options.state,
     ...(options.nodes !== undefined && { nodes: options.nodes }),

@@ -8,7 +8,6 @@ import { whyNoUnit } from './unit-names.ts'
 
 /** The exit code of `systemctl` for an unknown unit. */
 const noSuchUnit = 5
-const ownUnit = 'muster.service'
 
 /**
  * Recovery is the cluster's decision: a unit that systemd restarts hides its failures, and may come back after the cluster has
@@ -22,7 +21,7 @@ export async function runSystemd(operation: Operation, paths: AgentPaths, contro
   if (invalid !== undefined) return task === 'stop' ? { status: statuses.done, code: codes.ok } : notInstalled(invalid)
   const override = overrideOf(type, control.system.unitFolder)
   const reload = () => persisting(['daemon-reload'], paths, control)
-  if (override && task === 'start' && written(override, type, control)) {
+  if (override && task === 'start' && written(override, type, paths, control)) {
     const outcome = await reload()
     if (outcome.kind !== 'exited') return resultOf(outcome, task, timeout, () => codes.generic)
   }
@@ -68,10 +67,10 @@ function overrideOf(unit: string, unitFolder: string | undefined): string | unde
 }
 
 /** A node that is not root may be allowed to start units, but not to override them. */
-function written(override: string, unit: string, { warn }: RunControl): boolean {
+function written(override: string, unit: string, { ownUnits }: AgentPaths, { warn }: RunControl): boolean {
   try {
     mkdirSync(path.dirname(override), { recursive: true })
-    const text = `[Unit]\nBefore=${ownUnit}\n${isService(unit) ? '[Service]\nRestart=no\n' : ''}`
+    const text = `[Unit]\nBefore=${ownUnits.join(' ')}\n${isService(unit) ? '[Service]\nRestart=no\n' : ''}`
     writeFileSync(override, text, { mode: 0o644 })
     return true
   } catch (error) {
@@ -136,8 +135,8 @@ async function unblocking(
   for (let ms = 250; ; ms = Math.min(2_000, ms * 2)) {
     await pause(ms, { ...control, signal: over.signal })
     if (over.signal.aborted) return job
-    const own = await systemctl(['show', '--value', '--property=Job', ownUnit], paths, control)
-    if (own.kind !== 'exited' || !/^\d+/.test(own.output) || over.signal.aborted) continue
+    const own = await systemctl(['show', '--value', '--property=Job', ...paths.ownUnits], paths, control)
+    if (own.kind !== 'exited' || !/^\d+/m.test(own.output) || over.signal.aborted) continue
     await systemctl([...args, '--no-block', '--job-mode=ignore-dependencies'], paths, control)
   }
 }

@@ -47,6 +47,7 @@ export function alerting({ self, clock, cluster, satellites, document, send }: A
   const keyOf = (node: NodeId, job: Job) => `${node} ${instanceOf(job)} ${job.task} ${job.interval}`
   let read: { readonly document: Document | undefined; readonly alerts: readonly Alert[] } | undefined
   let seen: Observed | undefined
+  let sessions: RemoteNodesState['liaisons'] | undefined
   let written: Observed['written']
 
   function raise(events: () => readonly AlertEvent[]): void {
@@ -55,7 +56,9 @@ export function alerting({ self, clock, cluster, satellites, document, send }: A
     if (read.alerts.length > 0) for (const event of events()) send(read.alerts, event)
   }
 
-  const isParentOf = (node: NodeId): boolean => satellites()?.liaisons.get(node)?.parent === self
+  /** The step that delivers a satellite's last result also ends its session. */
+  const isParentOf = (node: NodeId): boolean =>
+    (satellites()?.liaisons.get(node) ?? sessions?.get(node))?.parent === self
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     [tags.RunAgent]: signal => began.set(keyOf(self, (signal as RunAgent).job), clock.now()),
@@ -96,6 +99,7 @@ export function alerting({ self, clock, cluster, satellites, document, send }: A
       const now = withEarlierState({ ...cluster(), written }, seen, satellites()?.awaited.items ?? [])
       raise(() => changeEvents(seen, now))
       seen = now
+      sessions = satellites()?.liaisons
     },
   }
   return { handlerFor: kind => signalHandlers[kind] }

@@ -43,6 +43,7 @@ export function remoteService(
     log('agent', `fence_muster cannot fence this satellite: ${(error as Error).message}`)
   }
   const inner = createExecutor({
+    ownUnits: ['muster.service', 'muster-satellite.service'],
     system,
     witness,
     state: path.resolve(folder),

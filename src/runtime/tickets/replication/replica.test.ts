@@ -19,15 +19,20 @@ function cib(ip: string, reordered = false): Element {
 
 const local = (value: string): LocalValue[] => [{ resource: 'a', name: 'ip', value, at: 'f:2' }]
 
-/** A replica whose machine always proceeds, and whose cluster refuses every change with a quotation of it. */
+/** A replica whose machines read the CIB and then write any offer, and whose cluster refuses every change with a quotation of it. */
 function replicaOf(root: Element, values: readonly LocalValue[], all = values): Replica {
   let take: ((signal: object) => void) | undefined
+  let writes = false
+  const ended = { kind: 'ExchangeEnded', ending: { kind: 'Answer', verdict: 'Proceed' }, version: [] }
   const host = {
     disk: { whenSaved: then => then(true) },
     serve: (services: readonly { readonly handlerFor: (kind: string) => (signal: object) => void }[]): void => {
-      take = services[0]?.handlerFor('Decided')
+      take = services[0]?.handlerFor('ExchangeEnded')
     },
-    sendSignal: (): void => take?.({ kind: 'Decided', verdict: 'Proceed', version: [] }),
+    sendSignal: ({ kind, dryRun }): void => {
+      writes ||= dryRun === false
+      take?.(kind !== 'CopyRead' ? { kind: 'ReadCopy' } : writes ? { kind: 'WriteCopy' } : ended)
+    },
   }
   return openReplica({
     ticket: 'shop',

@@ -1,3 +1,4 @@
+import type { ExchangeEnded } from '../../../../gen/ticket/config-exchange.ts'
 import type { ConfigReplicaState, Decided, Verdict } from '../../../../gen/ticket/config-replication.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import { mapOf, rec } from '../../../core/value.ts'
@@ -18,7 +19,7 @@ type Version = Decided['version']
 
 interface ReplicaOptions {
   readonly ticket: string
-  /** Runs `ConfigReplica`. */
+  /** Runs the stack `Replicas`. */
   readonly host: ServedHost
   readonly cib: SiteCib | undefined
   readonly owner: () => NodeId | null
@@ -46,24 +47,29 @@ export interface Replica {
   readonly acknowledge: (reply: Response, force: boolean) => Promise<boolean>
 }
 
-/** Pacemaker's version also changes with its status, so a busy cluster can refuse a patch several times. */
+/** Pacemaker's version also changes with its status, so a busy cluster can refuse the record several times. */
 const maxAttempts = 8
 
-/** The model of this code is `ReplicatingSite` in spec/ticket/models/config-replication.mu. */
-export function openReplica({ ticket, host, cib, owner, settings, localValues, nameOf }: ReplicaOptions): Replica {
-  let decided: Decided | undefined
-  let queue: Promise<unknown> = Promise.resolve()
-  const take = (signal: Named): void => {
-    decided = signal as Decided
-  }
-  host.serve([{ handlerFor: kind => (kind === 'Decided' ? take : undefined) }])
+type Signal = { readonly kind: string; readonly [field: string]: unknown }
+/** By the signal that asks for it, a call to the cluster, which resolves with its answer. */
+type Calls = Readonly<Record<string, () => Promise<Signal>>>
 
-  function decide(signal: { readonly kind: string; readonly [field: string]: unknown }): Response {
-    decided = undefined
+/** Reads and writes the CIB for the machine `ConfigExchange`. */
+export function openReplica({ ticket, host, cib, owner, settings, localValues, nameOf }: ReplicaOptions): Replica {
+  const asked: Named[] = []
+  let queue: Promise<unknown> = Promise.resolve()
+  const take = (signal: Named): void => void asked.push(signal)
+  host.serve([{ handlerFor: kind => (['ReadCopy', 'WriteCopy', 'ExchangeEnded'].includes(kind) ? take : undefined) }])
+
+  async function exchange(signal: Signal, calls: Calls = {}): Promise<Response> {
     host.sendSignal(rec(signal) as never)
-    const result = decided as Decided | undefined
-    if (!result) throw new Error('the member is not running')
-    return { outcome: result.verdict, version: entriesOf(result.version), lines: [] }
+    const next = asked.pop()
+    if (!next) throw new Error('the member is not running')
+    const call = calls[next.kind]
+    if (call) return exchange(await call(), calls)
+    const { ending, version } = next as ExchangeEnded
+    if (ending.kind === 'Overtaken') throw new Error('the CIB changed during each attempt')
+    return { outcome: ending.kind === 'Answer' ? ending.verdict : 'Written', version: entriesOf(version), lines: [] }
   }
 
   /** Runs steps one at a time. A CIB that was read before another step wrote it would count as an edit. */
@@ -83,16 +89,17 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
     return cib
   }
 
-  async function read(): Promise<Element> {
-    const root = await cluster().read()
+  function recordOf(root: Element): { readonly record: Version; readonly recorded: number } {
     const found = recordIn(root, ticket)
-    if (found) host.sendSignal(rec({ kind: 'Recall', version: versionOf(found.version), recorded: found.digest }))
-    return root
+    return { record: versionOf(found?.version ?? []), recorded: found?.digest ?? 0 }
   }
 
   async function record(): Promise<void> {
     for (let i = 0; i < maxAttempts; i++) {
-      const before = await read().finally(saved)
+      const before = await cluster().read()
+      const { record: version, recorded } = recordOf(before)
+      host.sendSignal(rec({ kind: 'Recall', version, recorded }))
+      await saved()
       const { known, digest } = host.state()[0] as ConfigReplicaState
       const after = withRecord(before, ticket, { version: entriesOf(known), digest })
       if (after === before || (await cluster().change(before, after, `record the version of ${ticket}`))) return
@@ -105,49 +112,55 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
   }
 
   async function publish(commanded: boolean): Promise<Publication | Verdict> {
-    const { copy, left } = select(await read(), ticket)
-    const digest = digestOf(copy)
-    const { outcome, version } = decide({ kind: 'Publish', owner: owner(), commanded, local: digest })
-    if (outcome !== 'Proceed') return outcome as Verdict
-    return { version, digest, left, xml: printVerbatim(withoutLocalValues(copy, valuesFor(copy))) }
-  }
-
-  /** Resolves with `undefined` if the CIB changed during the attempt. */
-  async function attempt(sender: NodeId, offer: Offer): Promise<Response | undefined> {
-    const admitted = decide({ kind: 'Admit', sender, owner: owner(), accepts: settings().accept })
-    if (admitted.outcome !== 'Proceed') return { ...admitted, version: [] }
-    const before = await read()
-    const { copy: own } = select(before, ticket)
-    // A sender of an earlier release includes the holds of its restarts.
-    const received = withoutRestartHolds(copyIn(offer.xml))
-    const copy = withLocalValues(received, valuesFor(received), own)
-    const hidden = [...localValues(), ...markedIn(received)]
-    const offered = { version: versionOf(offer.version), offered: digestOf(copy) }
-    const after = withRecord(withCopy(before, ticket, copy), ticket, { ...offer, digest: offered.offered })
-    const compared = decide({ kind: 'Compare', ...offered, local: digestOf(own) })
-    const lines = differenceOf(...redacted(own, copy, hidden))
-    if (compared.outcome !== 'Proceed' || offer.dryRun) return { ...compared, lines }
-    await saved()
-    try {
-      if (!(await cluster().change(before, after, `replicate ${ticket} from ${nameOf(sender)}`))) return undefined
-    } catch (error) {
-      // The cluster may quote a value that it refuses, and the message becomes the reply.
-      throw new Error(redactedText((error as Error).message, [own, copy], hidden))
+    let own: ReturnType<typeof select> | undefined
+    async function read(): Promise<Signal> {
+      const root = await cluster().read()
+      own = select(root, ticket)
+      return { kind: 'CopyRead', owner: owner(), ...recordOf(root), local: digestOf(own.copy), offered: 0 }
     }
-    return { ...decide({ kind: 'Stored', ...offered }), outcome: 'Written', lines }
+    const { outcome, version } = await exchange({ kind: 'PublishWanted', commanded }, { ReadCopy: read })
+    if (outcome !== 'Proceed' || !own) return outcome as Verdict
+    const { copy, left } = own
+    return { version, digest: digestOf(copy), left, xml: printVerbatim(withoutLocalValues(copy, valuesFor(copy))) }
   }
 
   async function receive(sender: NodeId, offer: Offer): Promise<Response> {
-    for (let i = 0; i < maxAttempts; i++) {
-      const response = await attempt(sender, offer)
-      if (response) return response
+    let lines: Response['lines'] = []
+    let change: (() => Promise<boolean>) | undefined
+
+    async function read(): Promise<Signal> {
+      const before = await cluster().read()
+      const { copy: own } = select(before, ticket)
+      // A sender of an earlier release includes the holds of its restarts.
+      const received = withoutRestartHolds(copyIn(offer.xml))
+      const copy = withLocalValues(received, valuesFor(received), own)
+      const [hidden, offered] = [[...localValues(), ...markedIn(received)], digestOf(copy)]
+      const after = withRecord(withCopy(before, ticket, copy), ticket, { ...offer, digest: offered })
+      lines = differenceOf(...redacted(own, copy, hidden))
+      change = () =>
+        cluster()
+          .change(before, after, `replicate ${ticket} from ${nameOf(sender)}`)
+          .catch((error: Error) => {
+            // The cluster may quote a value that it refuses, and the message becomes the reply.
+            throw new Error(redactedText(error.message, [own, copy], hidden))
+          })
+      return { kind: 'CopyRead', owner: owner(), ...recordOf(before), local: digestOf(own), offered }
     }
-    throw new Error(`the CIB changed during each of ${maxAttempts} attempts`)
+    async function write(): Promise<Signal> {
+      await saved()
+      return { kind: 'CopyWritten', done: (await change?.()) === true, owner: owner() }
+    }
+
+    const [version, accepts] = [versionOf(offer.version), settings().accept]
+    const arrived = { kind: 'OfferArrived', sender, owner: owner(), accepts, version, dryRun: offer.dryRun }
+    const response = await exchange(arrived, { ReadCopy: read, WriteCopy: write })
+    return { ...response, lines }
   }
 
-  function acknowledge({ outcome, version }: Response, force: boolean): boolean {
+  async function acknowledge({ outcome, version }: Response, force: boolean): Promise<boolean> {
     if (outcome !== 'InSync' && outcome !== 'Conflict') return false
-    return decide({ kind: 'Acknowledged', verdict: outcome, version: versionOf(version), force }).outcome === 'Proceed'
+    const arrived = { kind: 'ReplyArrived', verdict: outcome, version: versionOf(version), force }
+    return (await exchange(arrived)).outcome === 'Proceed'
   }
 
   return {

@@ -16,8 +16,8 @@ import { defaultSettings, type LocalValue, type Settings, type TicketSettings } 
 import type { SiteCib } from './site-cib.ts'
 
 export interface ReplicationOptions {
-  /** The machine `ConfigReplica`. */
-  readonly machine: AnyMachine
+  /** Has the `replicaMachines`. */
+  readonly machineOf: (name: string) => AnyMachine
   readonly self: NodeId
   /** The addresses of all sites, including this one. A reload can change these and the tickets. */
   readonly sites: () => ReadonlyMap<NodeId, string>
@@ -32,6 +32,9 @@ export interface ReplicationOptions {
   /** Distinguishes this state folder from an earlier one of the same site. The default is random. */
   readonly nonce?: string
 }
+
+/** The stack `Replicas` of `spec/ticket/config-exchange.mu`. */
+export const replicaMachines: readonly string[] = ['ConfigReplica', 'ConfigExchange']
 
 const tickMs = 1000
 /** For `on-change`: the interval between CIB reads, and until an unchanged copy is offered again after a failure or a success. */
@@ -207,10 +210,17 @@ async function published(replica: Replica, commanded: boolean): Promise<Publicat
 }
 
 function hostOf(ticket: string, daemon: Assembly, options: ReplicationOptions): ServedHost {
-  const { machine, self, sites, folder, trace, nonce = randomBytes(8).toString('hex') } = options
-  const made = machine.configure(self, { sites: setOf(sites().keys()), nonce })
-  if ('refused' in made) throw new Error(made.refused.join('; '))
-  const node = { stack: { name: 'Replicas', machines: [machine] }, self, contexts: [{ self, config: made.config }] }
+  const { machineOf, self, sites, folder, trace, nonce = randomBytes(8).toString('hex') } = options
+  const machines = replicaMachines.map(machineOf)
+  const contexts = machines.map(machine => {
+    const made = machine.configure(
+      self,
+      machine.name === 'ConfigReplica' ? { sites: setOf(sites().keys()), nonce } : {},
+    )
+    if ('refused' in made) throw new Error(made.refused.join('; '))
+    return { self, config: made.config }
+  })
+  const node = { stack: { name: 'Replicas', machines }, self, contexts }
   // No ticket has a dot in its name.
   const name = `replication.${encodeURIComponent(ticket)}`
   return daemon.host(node, {

@@ -58,7 +58,7 @@ export async function loneNode(
     node: Node
   }
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-lone-'))
-  const paths = { find: findIn, ocfRoots: [folder], fenceFolders: [folder], initFolder: folder, path: '' }
+  const paths = { find: findIn, ocfRoots: [folder], fenceFolders: [folder], ownUnits: [], initFolder: folder, path: '' }
   let { state } = nodeStep(node, initialState(node), { kind: 'start' })
   const [calls, results, active] = [[] as string[], new Map<string, Promise<ActionResult>>(), new Set<string>()]
 
