@@ -64,7 +64,7 @@ import {
   unfencingOnlyWithQuorum,
   withoutEarlyUnfencing,
 } from '../cluster/rejoining.ts'
-import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
+import { afterOpenProbes, asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import { locksAfter, locksInForce, withLocks } from '../cluster/shutdown-locks.ts'
 import {
   type Step,
@@ -97,6 +97,7 @@ import {
   deadManProtocol,
   deviceMoveProtocol,
   gateProtocol,
+  openProbesProtocol,
   protocolVersion,
   rivalsProtocol,
   rolesProtocol,
@@ -505,6 +506,9 @@ export function possibleSteps(
   const away = hostsAmong(input2.cluster, input2.inGracePeriod)
   if (size(away) !== 0) {
     steps2 = independentOf(steps2, work, away)
+  }
+  if (size(away) !== 0 && input2.protocol >= openProbesProtocol) {
+    steps2 = afterOpenProbes(steps2, input2.cluster.cib, away)
   }
   if (input2.protocol >= rivalsProtocol) {
     steps2 = fencingRivalsFirst(steps2, input2.cluster)

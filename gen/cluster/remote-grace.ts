@@ -2,6 +2,7 @@
 
 import {
   alter,
+  among,
   dropKeys,
   emptySet,
   given,
@@ -17,11 +18,12 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
+import { isActionEntry } from '../cluster/history-entries.ts'
 import { nodeHistoryOf } from '../cluster/outcomes.ts'
 import { asOnline } from '../cluster/peers.ts'
 import { type Step, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, Constraint } from '../policy/cib.ts'
-import { taskNotify } from '../policy/ocf.ts'
+import { statusPending, taskMonitor, taskNotify, taskPromote, taskStart } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
 import { type SchedulerState, topOf, unknown_ } from '../policy/state.ts'
 
@@ -85,6 +87,40 @@ export function independentOf(
   )
 }
 
+/**
+ * Removes the starts and promotions of the resources whose probe on one of these hosts has no result. It may have found them active.
+ */
+export function afterOpenProbes(
+  steps: SortedMap<number, Step>,
+  cib: Cib,
+  hosts: SortedSet<number>,
+): SortedMap<number, Step> {
+  let probed: SortedSet<string> = emptySet<string>()
+  for (const h of hosts.items) {
+    probed = union(
+      probed,
+      setOf<string>(
+        nodeHistoryOf(itemAt(cib.nodes, h, '41:36')).histories.items.filter(
+          one => one.outcomes.items.some(o => isActionEntry(o) && o.task === taskMonitor && o.status === statusPending)
+        ).map(one => one.name),
+      ),
+    )
+  }
+  return dropKeys(
+    steps,
+    withSuccessors(steps, setOf<number>(pairs(steps).filter(([id, s]) => activates(s, probed)).map(([id, s]) => id))),
+  )
+}
+
+export function activates(step: Step, names: SortedSet<string>): boolean {
+  const it = step.deed
+  if (it.kind === 'Runs') {
+    const { job } = it
+    return has(names, job.name) && among<string>(job.task, taskStart, taskPromote)
+  }
+  return false
+}
+
 /** Whether a step needs one of these hosts to take part. Fencing does not, but unfencing does. */
 export function isOn(step: Step, hosts: SortedSet<number>): boolean {
   const it = step.deed
@@ -137,10 +173,10 @@ export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<
  */
 export function unrelatedTo(work: SchedulerState, hosts: SortedSet<number>): SortedSet<string> {
   const cib = work.cib
-  const configured = new List<number>(work.top.items.filter(r => !itemAt(work.resources, r, '59:51').removed))
+  const configured = new List<number>(work.top.items.filter(r => !itemAt(work.resources, r, '78:51').removed))
   let apart: SortedSet<number> = setOf<number>(
     configured.items.filter(r2 => hosts.items.every(h => isBarred(work, r2, h))).map(
-      r2 => itemAt(work.resources, r2, '60:17').entry
+      r2 => itemAt(work.resources, r2, '79:17').entry
     ),
   )
   const links = setOf<SortedSet<number>>(
@@ -148,7 +184,7 @@ export function unrelatedTo(work: SchedulerState, hosts: SortedSet<number>): Sor
   )
   const limit = size(configured)
   for (let turn = 0; links.items.some(link => meets(link, apart) && !subset(link, apart)); turn++) {
-    round(turn, limit, '62:3')
+    round(turn, limit, '81:3')
     for (const link2 of links.items) {
       if (!subset(link2, apart)) {
         apart = without(apart, link2)
@@ -157,7 +193,7 @@ export function unrelatedTo(work: SchedulerState, hosts: SortedSet<number>): Sor
   }
   return setOf<string>(
     indices(cib.resources).items.filter(e2 => has(apart, outermost(cib, e2))).map(
-      e2 => itemAt(cib.resources, e2, '67:12').name
+      e2 => itemAt(cib.resources, e2, '86:12').name
     ),
   )
 }
@@ -166,20 +202,20 @@ export function unrelatedTo(work: SchedulerState, hosts: SortedSet<number>): Sor
 export function isBarred(work: SchedulerState, r: number, h: number): boolean {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '72:18')
+      const resource = itemAt(work.resources, r, '91:18')
       const uninvited = resource.parent === null &&
         resource.exclusive &&
         !work.locations.items.some(
-          l => l.discovery === 'Exclusive' && itemAt(l.scores, h, '76:64') !== null && topOf(work, l.resource) === r
+          l => l.discovery === 'Exclusive' && itemAt(l.scores, h, '95:64') !== null && topOf(work, l.resource) === r
         )
       return resource.device ||
         uninvited ||
         resource.locations.items.some(
-          l2 => l2.role === unknown_ && (itemAt(l2.scores, h, '80:65') ?? 0) <= negate(infinity)
+          l2 => l2.role === unknown_ && (itemAt(l2.scores, h, '99:65') ?? 0) <= negate(infinity)
         ) ||
         size(resource.members) !== 0 && resource.members.items.every(m => isBarred(work, m, h))
     },
-    '71:1',
+    '90:1',
   )
 }
 
@@ -187,11 +223,11 @@ export function isBarred(work: SchedulerState, r: number, h: number): boolean {
 export function outermost(cib: Cib, e: number): number {
   return nested(
     () => {
-      const p = itemAt(cib.resources, e, '85:45').parent
+      const p = itemAt(cib.resources, e, '104:45').parent
       if (p !== null) return outermost(cib, p)
       return e
     },
-    '85:1',
+    '104:1',
   )
 }
 

@@ -27,14 +27,14 @@ use cluster/planner/replanning: Replan
 use cluster/planner/rivals: fencingRivalsFirst
 use cluster/probes-first: probesFirst, withoutAnsweredProbes
 use cluster/rejoining: probingBeforeUnfencing, stoppingSurvivorsFirst, unfencingOnlyWithQuorum, withoutEarlyUnfencing
-use cluster/remote-grace: asLastReported, independentOf
+use cluster/remote-grace: afterOpenProbes, asLastReported, independentOf
 use cluster/shutdown-locks: ShutdownLocks, locksAfter, locksInForce, withLocks
 use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fencesAwayFailure, monitorsOfStopped,
   probedResource, promotingAfterDemotions, promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
-use cluster/versions: successorsProtocol, deadManProtocol, deviceMoveProtocol, gateProtocol, protocolVersion,
-  rivalsProtocol, rolesProtocol, unfencingProtocol
+use cluster/versions: openProbesProtocol, successorsProtocol, deadManProtocol, deviceMoveProtocol, gateProtocol,
+  protocolVersion, rivalsProtocol, rolesProtocol, unfencingProtocol
 
 /// - `cluster`: the replica, with the transient attributes.
 /// - `earlier`: the unfinished steps of the aborted transition.
@@ -252,6 +252,9 @@ fn possibleSteps(inout steps: map<int, Step>, input: PlanInput, cib: Cib, work: 
   // A satellite in its grace period may have acted since its last report.
   let away = hostsAmong(input.cluster, input.inGracePeriod)
   if away != {} { steps := independentOf(steps, work, away) }
+  if away != {} and input.protocol >= openProbesProtocol {
+    steps := afterOpenProbes(steps, input.cluster.cib, away)
+  }
   // The other half of a pair may be the parent of a satellite that is missing here.
   if input.protocol >= rivalsProtocol { fencingRivalsFirst(steps, input.cluster) }
   if input.protocol < unfencingProtocol { return }

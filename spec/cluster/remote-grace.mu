@@ -4,9 +4,9 @@
 /// begun actions since then. The transition therefore acts only on resources that cannot run on them, and that no constraint links to a
 /// resource that can.
 
-use policy/ocf: taskNotify
+use policy/ocf: statusPending, taskMonitor, taskNotify, taskPromote, taskStart
 use cluster/peers: asOnline
-use cluster/outcomes: nodeHistoryOf
+use cluster/outcomes: isActionEntry, nodeHistoryOf
 use cluster/steps: Step, probedResource, taskOf, withSuccessors
 use policy/cib: Cib, Constraint
 use policy/scores: infinity
@@ -28,6 +28,25 @@ fn independentOf(given: map<int, Step>, work: SchedulerState, hosts: set<int>): 
   let waiting = withSuccessors(steps, { id for id, s in steps where dependsOn(s, hosts, free) })
   if no id in waiting: taskOf(steps[id]) == taskNotify { return steps - waiting }
   return steps - withSuccessors(steps, waiting + { id for id, s in steps where s.command is FenceNode(_, _) })
+}
+
+/// Removes the starts and promotions of the resources whose probe on one of these hosts has no result. It may have found them active.
+fn afterOpenProbes(steps: map<int, Step>, cib: Cib, hosts: set<int>): map<int, Step> {
+  var probed: set<text> = {}
+  for h in hosts {
+    probed :=
+      probed
+        + {
+          one.name
+          for one in nodeHistoryOf(cib.nodes[h]).histories
+          where exists o in one.entries: isActionEntry(o) and o.task == taskMonitor and o.status == statusPending
+        }
+  }
+  return steps - withSuccessors(steps, { id for id, s in steps where activates(s, probed) })
+}
+fn activates(step: Step, names: set<text>): bool = match step.command {
+  RunOperation(_, job) => job.name in names and job.task in { taskStart, taskPromote }
+  _ => false
 }
 
 /// Whether a step needs one of these hosts to take part. Fencing does not, but unfencing does.

@@ -59,6 +59,8 @@ const diskQuorumProtocol: int = 11
 const oneReportProtocol: int = 11
 /// From this version on, a site starts nothing on a lease that it has held since before a step of a clock.
 const doubtedLeasesProtocol: int = 11
+/// From this version on, a resource waits for its probe on a satellite that is in its grace period.
+const openProbesProtocol: int = 11
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

@@ -30,7 +30,7 @@ const timers: Faults = {
   },
   rearming_keeps_deadline: {
     file: 'host/host.ts',
-    edits: { 'disarm(name)\n    const now': 'if (timers.has(name)) return\n    const now' },
+    edits: { 'startTimer(machine, timer, now, ms)\n': 'if (!timers.has([machine, key(timer)].join(" "))) $&' },
     workload: 'protocol',
     shows: { rule: 'notEarly', why: /silence fired early/ },
   },

@@ -25,7 +25,9 @@ export type MemberStatement = Rec & {
   readonly asks: boolean
 }
 
-/** Answers `AskStatement` from a stranger: the sender belongs to a registry that does not list the receiver. */
+/**
+ * Answers `AskStatement` from outside the list: the sender belongs to a registry that does not list the receiver.
+ */
 export type Unlisted = Rec & { readonly kind: 'Unlisted' }
 
 export const ChallengeShape: RecordShape = {

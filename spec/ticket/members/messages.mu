@@ -9,5 +9,5 @@ type Challenge = { incarnation: int, count: int }
 message AskStatement
 /// `echo` is the receiver's latest challenge, which proves that this was sent after that. With `asks`, the receiver answers.
 message MemberStatement(statement: Statement, challenge: Challenge, echo: Challenge?, asks: bool)
-/// Answers `AskStatement` from a stranger: the sender belongs to a registry that does not list the receiver.
+/// Answers `AskStatement` from outside the list: the sender belongs to a registry that does not list the receiver.
 message Unlisted

@@ -1,8 +1,8 @@
 /// Sites that edit and replicate the resources of one ticket, while the ticket moves and messages are late, lost or repeated.
 
 use ticket/config-replication: ConfigReplica, Verdict, Version
-use ticket/config-exchange: ConfigExchange, CopyRead, CopyWritten, Ending, ExchangeEnded, OfferArrived, PublishWanted,
-  ReadCopy, ReplyArrived, WriteCopy
+use ticket/config-exchange: ConfigExchange, CopyRead, CopyWritten, ExchangeEnded, OfferArrived, PublishWanted, ReadCopy,
+  ReplyArrived, WriteCopy
 
 /// A copy is the set of the edits that led to it. Each is a power of two, so the sum is a digest. `discarded` are those that an
 /// operator has discarded by forcing.

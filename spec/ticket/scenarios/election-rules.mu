@@ -35,11 +35,11 @@ scenario "a registry's owner times its lease from the heartbeat, and loses it wi
   run GrantTicket(immediate: true) at 1
   expect emitted(Answered) == [Answered(Overgrant)]
   forge beat(9, 1) from 2 to 1
-  expect sent(Rejected) == [Rejected(TermStillValid, Some(1), 0, 46s)]
+  expect sent(Rejected) == [Rejected(TermStillValid, Some(1), 0, 46s)] and sent(Heartbeat) == [beat(0, 2)]
   forge AskStatus from 2 to 1
   expect sent(MyIndex) == [MyIndex(Some(1), 0, 46s)] and sent(Heartbeat) == []
   settle for 17s
-  expect sent(Heartbeat) == [beat(0, 2), beat(0, 2), beat(0, 2), beat(0, 3)]
+  expect sent(Heartbeat) == [beat(0, 3), beat(0, 3), beat(0, 3), beat(0, 4)]
   settle for 30s
   expect grants(emitted(WriteTicket)) == [false] and sent(RequestVote) == [RequestVote(1, Reacquire, Some(0))]
   // Its resources may still be stopping.

@@ -55,10 +55,10 @@ scenario "an immediate grant ends the wait of a blank site, and that of a confir
 } {
   crash 2
   run GrantTicket(immediate: false) at 1
-  settle for 4s
+  settle for 7s
   expect 1.phase == Leader and not 1.confirmed
   run GrantTicket(immediate: true) at 1
-  settle for 1ms
+  settle for 10ms
   expect 1.granted
   run GrantTicket(immediate: true) at 1
   expect emitted(Answered) == [Answered(result: Overgrant)]
@@ -89,7 +89,7 @@ scenario "after a step of its clock the owner renews at once" on ThreeMembers {
   settle for 1s
   run ClockStepped at 1
   expect 1.stepped
-  settle for 1ms
+  settle for 10ms
   expect not 1.stepped and exists w in emitted(WriteTicket): w.granted
 }
 

@@ -104,16 +104,17 @@ export function createRequests(
     sendSignal(rec({ kind: tags.SubmitRequest, id, order: rec({ kind, ...fields }) }))
     // A ticket's lease runs while its request waits, and the ticket's member repeats the request by itself.
     let timeoutMs = 'ticket' in fields ? stableRingMs : patience()
-    let done = await awaitWithTimeout(system.clock, timeoutMs, answer)
     // On a ring, only disks and plans can be slow, and both have a limit. They may also delay its first transition, or lead to a new ring.
     const hasRing = (): boolean =>
       controller().phase === 'Acting' || (machineState(node, state(), 'Evs')?.phase === 'Operational' && !whyStalled())
-    for (
-      ;
-      done === undefined && !('ticket' in fields) && hasRing() && timeoutMs < slowMembersMs;
-      timeoutMs += stableRingMs
-    )
-      done = await awaitWithTimeout(system.clock, stableRingMs, answer)
+    let hadRing = hasRing()
+    let done = await awaitWithTimeout(system.clock, timeoutMs, answer)
+    while (done === undefined && !('ticket' in fields) && timeoutMs < slowMembersMs && (hasRing() || hadRing)) {
+      hadRing = hasRing()
+      const ms = hadRing ? stableRingMs : patience()
+      timeoutMs += ms
+      done = await awaitWithTimeout(system.clock, ms, answer)
+    }
     waiting.delete(id)
     if (typeof done === 'object') return done
     if (done) return { done }

@@ -32,6 +32,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     ring: rec({ rep: 1, seq: 1 }),
     members: setOf([1]),
     vacant: mapOf([]),
+    doubtedTickets: setOf([]),
     reports: mapOf([]),
     locks: mapOf([]),
     fenced: setOf([]),

@@ -29,7 +29,7 @@ export interface UdpOptions {
   /** With it, the transport opens although the machine lacks its address, and waits for that. */
   readonly waiting?: Pick<Waiting, 'clock' | 'log'>
   /** Gets each datagram from an unlisted address, before that is dropped. */
-  readonly stranger?: (bytes: Uint8Array, source: string, reply: (bytes: Uint8Array) => void) => void
+  readonly fromUnlisted?: (bytes: Uint8Array, source: string, reply: (bytes: Uint8Array) => void) => void
   /** Is told what became of each datagram. */
   readonly watch?: (source: string, arrival: Arrival) => void
   /** Never called while `send` runs. */
@@ -98,7 +98,7 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
   function accept(bytes: Uint8Array, source: string): Arrival {
     const owner = end.owners.get(source)
     if (owner === undefined && options.blockUnlisted) {
-      options.stranger?.(bytes, source, answer => open && end.datagrams.send(answer, source, () => undefined))
+      options.fromUnlisted?.(bytes, source, answer => open && end.datagrams.send(answer, source, () => undefined))
       return 'unlisted address'
     }
     const opened = envelope ? envelope.open(bytes) : { bytes, from: owner }

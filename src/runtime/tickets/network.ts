@@ -11,7 +11,7 @@ import { createOutlet, endpoint } from '../ring/sockets.ts'
 import type { LinkOptions, TlsSettings } from '../ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../ring/udp.ts'
 import { type OfTicket, ofTicket, ticketCodec } from './codec.ts'
-import { answerStrangers } from './strangers.ts'
+import { answerUnlisted } from './unlisted.ts'
 import { causeOf, claimedSender, faultOf } from './wire.ts'
 
 export interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port'> {
@@ -76,7 +76,7 @@ export async function openNetwork(daemon: Assembly, options: NetworkOptions): Pr
       now: clock.wall,
       steady: clock.now,
     })
-  const strangers = answerStrangers(self, codecFor({ has: () => true }), clock, options.deliver)
+  const outsiders = answerUnlisted(self, codecFor({ has: () => true }), clock, options.deliver)
   /** A connection that is refused serves no ticket, so the refusal counts for all. */
   function unlisted(by: NodeId): void {
     for (const { name } of conf.tickets) options.deliver(by, ofTicket(name, rec({ kind: 'Unlisted' })))
@@ -117,7 +117,7 @@ export async function openNetwork(daemon: Assembly, options: NetworkOptions): Pr
     blockUnlisted: true,
     codec: countingCodec(codecFor(addresses), { addresses, traffic }, clock, warn),
     deliver: (from, message) => options.deliver(from, message as OfTicket),
-    stranger: strangers.receive,
+    fromUnlisted: outsiders.receive,
     watch: (source, arrival) => {
       if (arrival === 'unlisted address')
         warn(arrival, `dropped a message from ${source}, which is not a member in ${conf.file}`)
@@ -129,7 +129,7 @@ export async function openNetwork(daemon: Assembly, options: NetworkOptions): Pr
   const { transport } = opened
   daemon.serve([transportService(transport, daemon.log)])
   const send: Transport['send'] = (to, message) => {
-    if (strangers.answer(to, message)) return
+    if (outsiders.answer(to, message)) return
     const peer = traffic.get(to)
     if (peer) peer.sent++
     transport.send(to, message)

@@ -48,7 +48,7 @@ test.each([
   [false, 'oneOwner'],
   [true, undefined],
 ])('newcomers that are cut off from the owner, with --wait-for-all: %s', async (waitsForAll, property) => {
-  const cut = { at: 19_000, kind: 'partition', on: ['b1', 'arbitrator2'], ms: 86_000 }
+  const cut = { at: 19_000, kind: 'partition', on: ['b1', 'b2', 'arbitrator2'], ms: 86_000 }
   const trial = withBooth(keptTrial('second-registry', spec), { waitsForAll })
   expect((await play(trial, [...rebuilt, cut])).property).toBe(property)
 })

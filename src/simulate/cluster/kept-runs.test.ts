@@ -98,3 +98,15 @@ test('a resource waits for its later name, if a hung disk has missed the renamin
   expect(violation).toBeUndefined()
   expect(log).toMatch(/text-1-2 runs here.*text-1-2 is no longer active.*text-1-0 is active/s)
 })
+
+test('a change that has waited for a hung member outlasts the ring that loses it', async () => {
+  const { violation, log } = await replay('change-beside-hung-plan', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a2: halted.*operator: cleanup[^\n]* on a3: ."done":true/s)
+})
+
+test('a promotion waits for the open probe of a satellite in its grace period, and is not refused', async () => {
+  const { violation, log } = await replay('probe-on-absent-satellite', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toContain('a2: [db is promoted]')
+})

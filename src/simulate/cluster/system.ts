@@ -182,7 +182,7 @@ const frameCodec: Codec = {
 
 /**
  * Replaces TLS with datagrams of any size and with an authentic source. They can fail in more ways than connections can.
- * An empty one turns a stranger away.
+ * An empty one turns an unlisted member away.
  */
 function linksOver(openUdp: System['openUdp']): OpenLinks {
   return async ({ self, port, addresses, receive, unlisted }) => {
@@ -192,7 +192,7 @@ function linksOver(openUdp: System['openUdp']): OpenLinks {
       addresses,
       codec: frameCodec,
       blockUnlisted: true,
-      stranger: (bytes, _, reply) => bytes.length > 0 && reply(Buffer.of()),
+      fromUnlisted: (bytes, _, reply) => bytes.length > 0 && reply(Buffer.of()),
       deliver: (from, message) => {
         const { bytes } = message as Frame
         if (bytes.length === 0) unlisted?.(from)

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { memberMachines } from '../../../../src/runtime/tickets/configure.ts'
+import { replicaMachines } from '../../../../src/runtime/tickets/replication/service.ts'
 import { generatedMachines, packageRoot } from '../../../../src/spec-loader/load.ts'
 import * as stacks from '../../../../src/spec-loader/stacks.ts'
 import { observedSignals, unobservedSignals } from './effects.ts'
@@ -14,6 +15,7 @@ const lists = [
   stacks.controllerMachines,
   stacks.withWatchdog(stacks.controllerParentMachines),
   ...['Ticket', 'ManualTicket'].map(other => memberMachines.filter(name => name !== other)),
+  replicaMachines,
 ]
 const machines = await generatedMachines([...new Set(lists.flat())])
 const namesOf = (list, what) => list.flatMap(name => machines.get(name)[what].map(shape => shape.name))

@@ -59,7 +59,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'NodesCorrected', 'Revised', 'Stale', 'Acknowledged', 'InForce', 'SwitchOnTimedOut', 'LeftSwitchedOff',
     'FencingPostponed', 'GraceExpired', 'ActivationRefused', 'RolesDropped', 'TicketHeldBack', 'PlansDiffer',
     'PlanFailed', 'SatelliteIdTaken', 'SatelliteLost', 'SatelliteLeft', 'Adopted', 'OlderParent', 'Orphaned',
-    'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
+    'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'HandGrantFound', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
     'Announced', tags.ApplyRequest, 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
     'Deliver', tags.RemoteResult, tags.AttributesChanged, 'FallbackBegun', tags.AmendNodes, tags.RosterChanged, 'LeaseExpired', 'Announce',
     'Proceed', 'VotesCounted', 'PromisesChanged', 'RemoteFound',

@@ -110,6 +110,7 @@ model DeployedRules {
           and a.Controller.restarting == b.Controller.restarting
           and a.Controller.onlyNotified == b.Controller.onlyNotified
           and a.Controller.vacant == b.Controller.vacant
+          and a.Controller.doubtedTickets == b.Controller.doubtedTickets
           and a.Controller.doubts == b.Controller.doubts
           and a.Controller.carried == b.Controller.carried
           and a.Controller.roleReports == b.Controller.roleReports

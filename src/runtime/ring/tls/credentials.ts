@@ -34,7 +34,7 @@ export function readCredentials(options: Members & Pick<LinkOptions, 'folder' | 
   if (!certificate.checkPrivateKey(key.parsed)) throw new Error(`${key.file} is not the key of ${file}`)
   if (!chain.some(one => ca.parsed.some(issuer => one.verify(issuer.publicKey))))
     throw new Error(`${file} is not signed by a CA of ${ca.file}`)
-  if (memberOf(certificate, options) !== options.self)
+  if (membersNamedBy(certificate, options).join() !== String(options.self))
     throw new Error(
       `${file} must name ${options.addresses.get(options.self)} and no other member; ${namesOf(certificate)}`,
     )
@@ -71,16 +71,17 @@ export function authenticate(
     }
   }
   const why = `its certificate must name exactly one member; ${namesOf(certificate)}`
-  return memberOf(certificate, members) ?? { code: 'names', why }
+  const [member, ...others] = membersNamedBy(certificate, members)
+  if (member === undefined) return { code: 'unlisted', why }
+  return others.length === 0 ? member : { code: 'names', why }
 }
 
 /** A certificate for two members would have two votes. */
-function memberOf(certificate: X509Certificate, { addresses, names }: Members): NodeId | undefined {
+function membersNamedBy(certificate: X509Certificate, { addresses, names }: Members): NodeId[] {
   const has = (name: string | undefined): unknown =>
     name &&
     (isIP(name) ? certificate.checkIP(name) : certificate.checkHost(name, { subject: 'never', wildcards: false }))
-  const named = [...addresses].filter(([id, address]) => has(address) || has(names?.get(id)))
-  return named.length === 1 ? named[0]?.[0] : undefined
+  return [...addresses].flatMap(([id, address]) => (has(address) || has(names?.get(id)) ? id : []))
 }
 
 function namesOf({ subjectAltName }: X509Certificate): string {

@@ -103,6 +103,15 @@ describe.skipIf(spawnSync('openssl', ['version']).error)('TLS between members', 
     }
   })
 
+  test('a member with a valid certificate is told that the other does not list it, and none of its messages arrives', async () => {
+    const a = await member(1, 'ours/1', { addresses: new Map([...addresses].filter(([id]) => id !== 2)) })
+    const told: number[] = []
+    const b = await member(2, 'ours/2', { unlisted: by => told.push(by) })
+    b.links.send(1, 'ticket', Buffer.from('vote'))
+    await b.logs('its booth.conf does not list this member')
+    expect([told, a.received, b.links.connected(1)]).toEqual([[1], [], false])
+  })
+
   test.each([
     ['theirs/2', 'does not verify against ca.pem'],
     ['ours/expired', /its certificate expired on .* \(CERT_HAS_EXPIRED\)/],

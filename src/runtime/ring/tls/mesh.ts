@@ -186,7 +186,7 @@ class Mesh implements Links {
     socket.on('error', error => (cause = causeOf(error)))
     const refuse = (code: string, why: string): undefined => {
       this.#warn(`${code} ${dialled}`, `refused ${socket.remoteAddress ?? 'a client'}: ${why}`)
-      if (code === 'names' && dialled === undefined) turnAway(socket, this.#options.beat)
+      if (code === 'unlisted' && dialled === undefined) turnAway(socket, this.#options.beat)
       else socket.destroy()
     }
     const member = authenticate(socket, this.#options, this.#clock.wall())

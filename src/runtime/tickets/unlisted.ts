@@ -5,12 +5,12 @@ import type { Codec } from '../ring/codec.ts'
 import type { UdpOptions } from '../ring/udp.ts'
 import type { OfTicket } from './codec.ts'
 
-/** How many requests of strangers are taken in each second. Without a key, their addresses may be forged. */
+/** How many requests from unlisted addresses are taken in each second. Without a key, their addresses may be forged. */
 const maxPerSecond = 32
 
-export interface Strangers {
-  readonly receive: NonNullable<UdpOptions['stranger']>
-  /** Sends a message if a request of this stranger is unanswered. Returns whether it was. */
+export interface UnlistedSenders {
+  readonly receive: NonNullable<UdpOptions['fromUnlisted']>
+  /** Sends a message if a request of this sender is unanswered. Returns whether it was. */
   readonly answer: (to: NodeId, message: Named) => boolean
 }
 
@@ -18,12 +18,12 @@ export interface Strangers {
  * Lets `RegistryMembers` answer a member of another booth.conf. `codec` accepts any sender that has the key. Each request allows one
  * answer that is no larger, so the member cannot be used to amplify traffic.
  */
-export function answerStrangers(
+export function answerUnlisted(
   self: NodeId,
   codec: Codec,
   clock: Clock,
   deliver: (from: NodeId, message: OfTicket) => void,
-): Strangers {
+): UnlistedSenders {
   const unanswered = new Map<string, (bytes: Uint8Array) => void>()
   let [second, taken] = [0, 0]
 
