@@ -306,7 +306,7 @@ function onOfferArrived(x: ConfigExchangeWork, { sender, owner, accepts, version
 function onReplyArrived(x: ConfigExchangeWork, { verdict, version, force }: ReplyArrived): void {
   const { state } = x
   state.step = x.wrote(3, Acknowledging$({ kind: 'Acknowledging' }))
-  x.emit(Acknowledged$({ kind: 'Acknowledged', verdict, version, force }))
+  x.emit(Acknowledged$({ kind: 'ReplyTaken', verdict, version, force }))
 }
 
 function onCopyRead(x: ConfigExchangeWork, { owner, record, recorded, local, offered }: CopyRead): void {

@@ -178,6 +178,10 @@ export interface RegistryMembersConfig {
   readonly storesInCluster: boolean
   /** `--wait-for-all`: a site without state waits until all sites have answered it, however long that takes. */
   readonly waitsForAll: boolean
+  /**
+   * Without the roll call, a member that has answered once counts for good. That only allows more steps, and needs far fewer states.
+   */
+  readonly callsRoll: boolean
 }
 
 export interface RegistryMembersState {
@@ -314,18 +318,18 @@ function onMemberStarted(
   { settings: given2, incarnation, restored, wasInUse, sibling, isAdded }: MemberStarted,
 ): void {
   const { config, state } = x
-  state.settings = x.wrote(51, given2)
-  state.ownProcess = x.wrote(52, incarnation)
-  state.agreement = x.wrote(53, restored ?? state.agreement)
-  if (x.asked(54, config.storesInCluster)) {
-    state.inCluster = x.wrote(55, restored)
+  state.settings = x.wrote(47, given2)
+  state.ownProcess = x.wrote(48, incarnation)
+  state.agreement = x.wrote(49, restored ?? state.agreement)
+  if (x.asked(50, config.storesInCluster)) {
+    state.inCluster = x.wrote(51, restored)
   }
-  if (x.asked(56, wasInUse)) {
+  if (x.asked(52, wasInUse)) {
     found(x, firstVersion, state.settings.members)
   }
-  state.hasInherited = x.wrote(57, config.storesInCluster && state.agreement.version >= firstVersion)
+  state.hasInherited = x.wrote(53, config.storesInCluster && state.agreement.version >= firstVersion)
   if (sibling !== null) {
-    if (x.asked(58, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
+    if (x.asked(54, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
       adopt(x, tentativeVersion, sibling)
     }
     found(x, tentativeVersion, sibling)
@@ -335,25 +339,25 @@ function onMemberStarted(
 
 function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: SettingsReloaded): void {
   const { state } = x
-  if (x.asked(59, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
-    state.wasEdited = x.wrote(60, true)
+  if (x.asked(55, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
+    state.wasEdited = x.wrote(56, true)
   }
-  state.settings = x.wrote(61, given2)
-  state.mayPropose = x.wrote(62, true)
+  state.settings = x.wrote(57, given2)
+  state.mayPropose = x.wrote(58, true)
   review(x)
 }
 
 function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: AgreementStored): void {
   const { state } = x
-  state.inCluster = x.wrote(63, stored)
+  state.inCluster = x.wrote(59, stored)
   review(x)
 }
 
 function onCandidacyChanged(x: RegistryMembersWork, { principal }: CandidacyChanged): void {
   const { state } = x
-  if (!x.asked(64, principal !== state.actsForSite)) return x.refuse(64) // nothing has changed
-  state.actsForSite = x.wrote(65, principal)
-  state.polled = x.wrote(66, keysOf(state.contacts))
+  if (!x.asked(60, principal !== state.actsForSite)) return x.refuse(60) // nothing has changed
+  state.actsForSite = x.wrote(61, principal)
+  state.polled = x.wrote(62, keysOf(state.contacts))
   review(x)
 }
 
@@ -370,7 +374,7 @@ function onForceMembers(x: RegistryMembersWork): void {
   const isDue = agreesOnList(state.settings) &&
     (!same(state.agreement.members, state.settings.members) ||
       state.statements.values.some(it => !same(it.agreement.members, state.settings.members)))
-  if (x.asked(67, isDue && size(missing) === 0)) {
+  if (x.asked(63, isDue && size(missing) === 0)) {
     adopt(
       x,
       int(
@@ -379,10 +383,10 @@ function onForceMembers(x: RegistryMembersWork): void {
             List.of<number>(state.agreement.version),
             new List<number>(state.statements.values.map(it2 => it2.agreement.version)),
           ),
-          '123:13',
+          '125:13',
         ) +
           2,
-        '123:13',
+        '125:13',
       ),
       state.settings.members,
     )
@@ -394,23 +398,23 @@ function onForceMembers(x: RegistryMembersWork): void {
 function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
   const { state } = x
   learnList(x)
-  if (x.asked(68, isAgreed(x) && state.actsForSite)) {
+  if (x.asked(64, isAgreed(x) && state.actsForSite)) {
     takePartInBallot(x, facts)
   }
   publish(x, facts)
   // nothing has changed for the election
-  if (!x.asked(69, !same(state.published, electorateNow(x)))) return x.refuse(69)
-  state.published = x.wrote(70, electorateNow(x))
+  if (!x.asked(65, !same(state.published, electorateNow(x)))) return x.refuse(65)
+  state.published = x.wrote(66, electorateNow(x))
   x.emit(ElectorateChanged$({ kind: 'ElectorateChanged', electorate: electorateNow(x) }))
 }
 
 /** spec/ticket/members/sessions.mu */
 function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  if (x.asked(71, has(keysOf(state.contacts), peer))) {
-    state.owed = x.wrote(72, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(67, has(keysOf(state.contacts), peer))) {
+    state.owed = x.wrote(68, union(state.owed, setOf<NodeId>([peer])))
     askPeer(x, peer)
-  } else if (x.asked(73, isAgreed(x))) {
+  } else if (x.asked(69, isAgreed(x))) {
     x.send(Unlisted$({ kind: 'Unlisted' }), peer)
   }
 }
@@ -419,8 +423,8 @@ function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
 function onUnlisted(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
   // the sender is no member, or has listed this one since
-  if (!x.asked(74, has(without(keysOf(state.contacts), keysOf(state.statements)), peer))) return x.refuse(74)
-  state.unlistedBy = x.wrote(75, union(state.unlistedBy, setOf<NodeId>([peer])))
+  if (!x.asked(70, has(without(keysOf(state.contacts), keysOf(state.statements)), peer))) return x.refuse(70)
+  state.unlistedBy = x.wrote(71, union(state.unlistedBy, setOf<NodeId>([peer])))
   review(x)
 }
 
@@ -432,33 +436,34 @@ function onMemberStatement(
 ): void {
   const { self, state } = x
   // the sender is no other member
-  if (!x.asked(76, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(76)
-  state.echoes = x.wrote(77, put(state.echoes, peer, challenge))
+  if (!x.asked(72, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(72)
+  state.echoes = x.wrote(73, put(state.echoes, peer, challenge))
   const isKnown = get(state.processes, peer) === challenge.incarnation
   const isFresh: boolean = echo !== null
     ? same(echo, challengeTo(x, peer)) || isKnown && echo.incarnation === state.ownProcess
     : false
-  if (x.asked(78, !isFresh)) {
-    state.polled = x.wrote(79, union(state.polled, setOf<NodeId>([peer])))
+  if (x.asked(74, !isFresh)) {
+    state.polled = x.wrote(75, union(state.polled, setOf<NodeId>([peer])))
   } else if (x.asked(
-    80,
+    76,
     !isKnown ||
       statement.agreement.version >=
-        valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:59:61').agreement.version,
+        valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:57:61').agreement.version,
   )) {
-    if (x.asked(81, same(echo, challengeTo(x, peer)))) {
-      state.unanswered = x.wrote(82, without(state.unanswered, setOf<NodeId>([peer])))
+    if (x.asked(77, !isKnown)) {
+      state.sessions = x.wrote(
+        78,
+        put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:58:42')),
+      )
     }
-    if (x.asked(83, !isKnown)) {
-      renewChallenge(x, peer)
-    }
-    state.unlistedBy = x.wrote(84, without(state.unlistedBy, setOf<NodeId>([peer])))
-    state.processes = x.wrote(85, put(state.processes, peer, challenge.incarnation))
-    state.statements = x.wrote(86, put(state.statements, peer, statement))
-    state.unversioned = x.wrote(87, without(state.unversioned, setOf<NodeId>([peer])))
+    state.unanswered = x.wrote(79, without(state.unanswered, setOf<NodeId>([peer])))
+    state.unlistedBy = x.wrote(80, without(state.unlistedBy, setOf<NodeId>([peer])))
+    state.processes = x.wrote(81, put(state.processes, peer, challenge.incarnation))
+    state.statements = x.wrote(82, put(state.statements, peer, statement))
+    state.unversioned = x.wrote(83, without(state.unversioned, setOf<NodeId>([peer])))
   }
-  if (x.asked(88, asks)) {
-    state.owed = x.wrote(89, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(84, asks)) {
+    state.owed = x.wrote(85, union(state.owed, setOf<NodeId>([peer])))
   }
   review(x)
 }
@@ -471,8 +476,8 @@ function onMyIndex(x: RegistryMembersWork, { incarnation }: MyIndex, peer: NodeI
 /** spec/ticket/members/sessions.mu */
 function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(90, has(keysOf(state.contacts), peer))) return x.refuse(90) // the sender is no member
-  if (x.asked(91, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
+  if (!x.asked(86, has(keysOf(state.contacts), peer))) return x.refuse(86) // the sender is no member
+  if (x.asked(87, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
     found(x, firstVersion, state.settings.members)
     review(x)
   }
@@ -481,9 +486,12 @@ function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: N
 
 /** spec/ticket/members/sessions.mu */
 function onRestate(x: RegistryMembersWork): void {
-  const { state } = x
-  callRoll(x)
-  state.mayPropose = x.wrote(92, true)
+  const { config, self, state } = x
+  state.polled = x.wrote(88, keysOf(state.contacts))
+  if (x.asked(89, config.callsRoll)) {
+    state.unanswered = x.wrote(90, without(keysOf(state.contacts), setOf<NodeId>([self])))
+  }
+  state.mayPropose = x.wrote(91, true)
   review(x)
 }
 
@@ -548,35 +556,26 @@ function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
   scheduleRepeat(x, size(state.unanswered) !== 0 || agreesOnList(state.settings) && (facts.blank || isChanging(x)))
 }
 
-/** spec/ticket/members/sessions.mu */
-function renewChallenge(x: RegistryMembersWork, peer: NodeId): void {
-  const { state } = x
-  state.sessions = x.wrote(
-    11,
-    put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:34:58')),
-  )
-}
-
 /**
  * Compares the sender of a message of the ticket protocol with what is known about it.
  * (spec/ticket/members/sessions.mu)
  */
 function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void {
   const { state } = x
-  if (!x.asked(12, has(keysOf(state.contacts), peer))) return // the sender is no member
+  if (!x.asked(11, has(keysOf(state.contacts), peer))) return // the sender is no member
   const it = get(state.statements, peer)
   matched: {
     if (it === null) {
-      if (x.asked(13, incarnation !== 0)) {
+      if (x.asked(12, incarnation !== 0)) {
         askPeer(x, peer)
         break matched
       }
     }
     if (it !== null) {
-      if (x.asked(14, incarnation !== 0)) {
+      if (x.asked(13, incarnation !== 0)) {
         if (x.asked(
-          15,
-          valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:89:12') !== incarnation ||
+          14,
+          valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:87:12') !== incarnation ||
             agreesOnList(state.settings) && !knownPeer(x, peer, it).hasList,
         )) {
           askPeer(x, peer)
@@ -585,24 +584,24 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
       }
     }
     if (it !== null) {
-      if (x.asked(16, !agreesOnList(it.settings))) {
+      if (x.asked(15, !agreesOnList(it.settings))) {
         // such a member names no incarnation
         break matched
       }
     }
     {
-      if (x.asked(17, has(state.unversioned, peer))) {
-        if (!x.asked(18, has(state.unanswered, peer))) return // it is known to make no statement
-        state.unanswered = x.wrote(19, without(state.unanswered, setOf<NodeId>([peer])))
+      if (x.asked(16, has(state.unversioned, peer))) {
+        if (!x.asked(17, has(state.unanswered, peer))) return // it is known to make no statement
+        state.unanswered = x.wrote(18, without(state.unanswered, setOf<NodeId>([peer])))
         review(x)
         break matched
       }
     }
     {
-      state.unversioned = x.wrote(20, union(state.unversioned, setOf<NodeId>([peer])))
-      state.statements = x.wrote(21, dropKeys(state.statements, setOf<NodeId>([peer])))
-      state.processes = x.wrote(22, dropKeys(state.processes, setOf<NodeId>([peer])))
-      state.echoes = x.wrote(23, dropKeys(state.echoes, setOf<NodeId>([peer])))
+      state.unversioned = x.wrote(19, union(state.unversioned, setOf<NodeId>([peer])))
+      state.statements = x.wrote(20, dropKeys(state.statements, setOf<NodeId>([peer])))
+      state.processes = x.wrote(21, dropKeys(state.processes, setOf<NodeId>([peer])))
+      state.echoes = x.wrote(22, dropKeys(state.echoes, setOf<NodeId>([peer])))
       askPeer(x, peer)
       break matched
     }
@@ -612,24 +611,17 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
 /** spec/ticket/members/sessions.mu */
 function askPeer(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  state.polled = x.wrote(24, union(state.polled, setOf<NodeId>([peer])))
+  state.polled = x.wrote(23, union(state.polled, setOf<NodeId>([peer])))
   review(x)
-}
-
-/** spec/ticket/members/sessions.mu */
-function callRoll(x: RegistryMembersWork): void {
-  const { self, state } = x
-  state.polled = x.wrote(25, keysOf(state.contacts))
-  state.unanswered = x.wrote(26, without(keysOf(state.contacts), setOf<NodeId>([self])))
 }
 
 /** spec/ticket/members/sessions.mu */
 function scheduleRepeat(x: RegistryMembersWork, busy: boolean): void {
   const { config, state } = x
-  if (x.asked(27, busy !== state.isBusy || !has(state.armed, restate))) {
-    x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:127:7'))
+  if (x.asked(24, busy !== state.isBusy || !has(state.armed, restate))) {
+    x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:121:7'))
   }
-  state.isBusy = x.wrote(28, busy)
+  state.isBusy = x.wrote(25, busy)
 }
 
 /** spec/ticket/members/sessions.mu */
@@ -640,10 +632,10 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
     state.owed,
     same(state.stated, own) ? intersect(keysOf(state.echoes), asked) : keysOf(state.echoes),
   )
-  state.stated = x.wrote(29, own)
-  state.owed = x.wrote(30, emptySet<NodeId>())
-  state.polled = x.wrote(31, emptySet<NodeId>())
-  if (!x.asked(32, state.actsForSite)) return // another partition may act for this site
+  state.stated = x.wrote(26, own)
+  state.owed = x.wrote(27, emptySet<NodeId>())
+  state.polled = x.wrote(28, emptySet<NodeId>())
+  if (!x.asked(29, state.actsForSite)) return // another partition may act for this site
   for (const peer of told.items) {
     x.send(
       MemberStatement$({
@@ -656,7 +648,7 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
       peer,
     )
   }
-  if (x.asked(33, !subset(asked, told))) {
+  if (x.asked(30, !subset(asked, told))) {
     x.send(AskStatement$({ kind: 'AskStatement' }), without(asked, told))
   }
 }
@@ -664,24 +656,23 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
 /** spec/ticket/members/sessions.mu */
 function forgetStrangers(x: RegistryMembersWork): void {
   const { state } = x
-  state.statements = x.wrote(34, keepKeys(state.statements, keysOf(state.contacts)))
-  state.processes = x.wrote(35, keepKeys(state.processes, keysOf(state.contacts)))
-  state.echoes = x.wrote(36, keepKeys(state.echoes, keysOf(state.contacts)))
-  state.unversioned = x.wrote(37, intersect(state.unversioned, keysOf(state.contacts)))
-  state.unanswered = x.wrote(38, intersect(state.unanswered, keysOf(state.contacts)))
-  state.unlistedBy = x.wrote(39, intersect(state.unlistedBy, keysOf(state.contacts)))
+  state.statements = x.wrote(31, keepKeys(state.statements, keysOf(state.contacts)))
+  state.processes = x.wrote(32, keepKeys(state.processes, keysOf(state.contacts)))
+  state.echoes = x.wrote(33, keepKeys(state.echoes, keysOf(state.contacts)))
+  state.unversioned = x.wrote(34, intersect(state.unversioned, keysOf(state.contacts)))
+  state.unanswered = x.wrote(35, intersect(state.unanswered, keysOf(state.contacts)))
+  state.unlistedBy = x.wrote(36, intersect(state.unlistedBy, keysOf(state.contacts)))
 }
 
 /** spec/ticket/members/ballots.mu */
 function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { state } = x
-  const before2 = state.agreement.promised
   state.agreement = x.wrote(
-    40,
+    37,
     alter(state.agreement, {
       promised: highest(
         concat(
-          List.of<Ballot | null>(before2),
+          List.of<Ballot | null>(state.agreement.promised),
           new List<Ballot | null>(current(x, facts).values.map(it => it.agreement.promised)),
         ),
       ),
@@ -689,28 +680,22 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   )
   const earlier = highest(new List<Ballot | null>(current(x, facts).values.map(it2 => it2.agreement.accepted)))
   propose(x, earlier !== null ? earlier.members : wantedStep(x, facts))
-  if (!x.asked(41, state.agreement.promised !== null)) return // no change is in progress
+  if (!x.asked(38, state.agreement.promised !== null)) return // no change is in progress
   const ballot = state.agreement.promised
   if (ballot !== null) {
-    if (x.asked(42, !same(state.agreement.promised, before2))) {
-      for (const peer of keysOf(state.statements).items) {
-        renewChallenge(x, peer)
-      }
-      callRoll(x)
-    }
     const isPrepared = isQuorum(
       x,
       setOf<NodeId>(pairs(binding(x, facts)).filter(([n, it3]) => same(it3.promised, ballot)).map(([n, it3]) => n)),
     ) &&
       same((earlier ?? ballot).members, ballot.members)
     if (x.asked(
-      43,
-      (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts) && hasMajority(x, ballot.members, facts),
+      39,
+      (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts) && hasMajority(x, ballot, facts),
     )) {
-      state.agreement = x.wrote(44, alter(state.agreement, { accepted: ballot }))
+      state.agreement = x.wrote(40, alter(state.agreement, { accepted: ballot }))
     }
-    if (x.asked(45, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
-      adopt(x, int(state.agreement.version + 1, 'spec/ticket/members/ballots.mu:50:53'), ballot.members)
+    if (x.asked(41, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
+      adopt(x, int(state.agreement.version + 1, 'spec/ticket/members/ballots.mu:45:53'), ballot.members)
     }
   } else {}
 }
@@ -718,18 +703,18 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
 /** spec/ticket/members/ballots.mu */
 function propose(x: RegistryMembersWork, next: SortedMap<NodeId, Seat> | null): void {
   const { state } = x
-  if (!x.asked(46, next !== null)) return // there is nothing to propose, or a ballot has just begun
+  if (!x.asked(42, next !== null)) return // there is nothing to propose, or a ballot has just begun
   if (next !== null) {
-    if (!x.asked(47, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
+    if (!x.asked(43, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
     const before2 = state.agreement.promised ?? Ballot$({ number: 0, members: emptyMap<NodeId, Seat>() })
-    if (!x.asked(48, !same(before2.members, next))) return // that list is being voted on
+    if (!x.asked(44, !same(before2.members, next))) return // that list is being voted on
     state.agreement = x.wrote(
-      49,
+      45,
       alter(state.agreement, {
-        promised: Ballot$({ number: int(before2.number + 1, 'spec/ticket/members/ballots.mu:64:47'), members: next }),
+        promised: Ballot$({ number: int(before2.number + 1, 'spec/ticket/members/ballots.mu:59:47'), members: next }),
       }),
     )
-    state.mayPropose = x.wrote(50, false)
+    state.mayPropose = x.wrote(46, false)
   } else {}
 }
 
@@ -839,7 +824,7 @@ function basis(x: RegistryMembersReading): Basis {
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
-    incarnation: valueAt(state.processes, peer, '225:20'),
+    incarnation: valueAt(state.processes, peer, '227:20'),
     hasList: agreesOnList(it.settings)
       ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
       : same(it.settings.members, inForce(x).members),
@@ -914,17 +899,16 @@ function wantedStep(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<Nod
 }
 
 /**
- * Whether a majority of a list can vote, and has answered since this member's promise and at the latest roll call. A list without
- * one could neither renew the lease nor be changed again. (spec/ticket/members/ballots.mu)
+ * Whether a majority of the ballot's list can vote, and has answered both the ballot and the latest roll call. A list without one
+ * could neither renew the lease nor be changed again. (spec/ticket/members/ballots.mu)
  */
-function hasMajority(x: RegistryMembersReading, next: SortedMap<NodeId, Seat>, facts: LeaseFacts): boolean {
-  const { self, state } = x
-  const free = setOf<NodeId>(
-    pairs(merge(state.statements, mapOf<NodeId, Statement>([[self, statementWith(x, facts)]]))).filter(
-      ([n, it]) => it.settled
-    ).map(([n, it]) => n),
+function hasMajority(x: RegistryMembersReading, ballot: Ballot, facts: LeaseFacts): boolean {
+  const { state } = x
+  const ready = setOf<NodeId>(
+    pairs(current(x, facts)).filter(([n, it]) => same(it.agreement.promised, ballot) && it.settled).map(([n, it]) => n),
   )
-  return 2 * size(without(intersect(keysOf(next), union(free, state.unversioned)), state.unanswered)) > size(next)
+  return 2 * size(without(intersect(keysOf(ballot.members), union(ready, state.unversioned)), state.unanswered)) >
+    size(ballot.members)
 }
 
 /**
@@ -943,110 +927,114 @@ const settings: Settings<RegistryMembersConfig> = {
     { name: 'idleInterval', shape: { kind: 'duration' }, optional: true },
     { name: 'storesInCluster', shape: { kind: 'bool' }, optional: true },
     { name: 'waitsForAll', shape: { kind: 'bool' }, optional: true },
+    { name: 'callsRoll', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     busyInterval: () => 5000,
     idleInterval: () => 60000,
     storesInCluster: () => false,
     waitsForAll: () => false,
+    callsRoll: () => false,
+  },
+  deployed: {
+    callsRoll: () => true,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 133, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
-  /* 1 */ { kind: 'assign', file, line: 138, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
-  /* 2 */ { kind: 'assign', file, line: 139, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
-  /* 3 */ { kind: 'assign', file, line: 140, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 4 */ { kind: 'when', file, line: 145, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
-  /* 5 */ { kind: 'if', file, line: 146, column: 8, text: 'agreesOnList(settings)' },
-  /* 6 */ { kind: 'if', file, line: 168, column: 10, text: 'isLater or isChosen' },
-  /* 7 */ { kind: 'if', file, line: 170, column: 8, text: 'keys(settings.members) subset sharingFile()' },
-  /* 8 */ { kind: 'if', file, line: 177, column: 8, text: 'addresses != contacts' },
-  /* 9 */ { kind: 'assign', file, line: 180, column: 5, text: 'contacts := addresses', field: 'contacts' },
-  /* 10 */ { kind: 'assign', file, line: 181, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
-  /* 11 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 34, column: 40, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
-  /* 12 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 85, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 87, column: 18, text: 'incarnation != 0' },
-  /* 14 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 88, column: 22, text: 'incarnation != 0' },
-  /* 15 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 89, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
-  /* 16 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 93, column: 22, text: 'not agreesOnList(it.settings)' },
-  /* 17 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 94, column: 15, text: 'peer in unversioned' },
-  /* 18 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 95, column: 14, text: 'peer in unanswered', reason: 'it is known to make no statement' },
-  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 96, column: 9, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 100, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
-  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
-  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 102, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
-  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 103, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
-  /* 24 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 110, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 121, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 26 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 122, column: 5, text: 'unanswered := keys(contacts) - { self }', field: 'unanswered' },
-  /* 27 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 126, column: 8, text: 'busy != isBusy or not armed(restate)' },
-  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 129, column: 5, text: 'isBusy := busy', field: 'isBusy' },
-  /* 29 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 135, column: 5, text: 'stated := Some(own)', field: 'stated' },
-  /* 30 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 136, column: 5, text: 'owed := {}', field: 'owed' },
-  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 137, column: 5, text: 'polled := {}', field: 'polled' },
-  /* 32 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 138, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
-  /* 33 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 147, column: 8, text: 'not asked subset told' },
-  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 151, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
-  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 152, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
-  /* 36 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 153, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
-  /* 37 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 154, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
-  /* 38 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 155, column: 5, text: 'unanswered := unanswered & keys(contacts)', field: 'unanswered' },
-  /* 39 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 156, column: 5, text: 'unlistedBy := unlistedBy & keys(contacts)', field: 'unlistedBy' },
-  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 35, column: 5, text: 'agreement.promised := highest([before] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
-  /* 41 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 39, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
-  /* 42 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 40, column: 8, text: 'agreement.promised != before' },
-  /* 43 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 47, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot.members, facts)' },
-  /* 44 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 48, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
-  /* 45 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 50, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
-  /* 46 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 61, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 47 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 61, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 48 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 63, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
-  /* 49 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 64, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
-  /* 50 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 65, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
-  /* 51 */ { kind: 'assign', file, line: 77, column: 5, text: 'settings := given', field: 'settings' },
-  /* 52 */ { kind: 'assign', file, line: 78, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
-  /* 53 */ { kind: 'assign', file, line: 79, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
-  /* 54 */ { kind: 'if', file, line: 80, column: 8, text: 'config.storesInCluster' },
-  /* 55 */ { kind: 'assign', file, line: 80, column: 33, text: 'inCluster := restored', field: 'inCluster' },
-  /* 56 */ { kind: 'if', file, line: 81, column: 8, text: 'wasInUse' },
-  /* 57 */ { kind: 'assign', file, line: 82, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
-  /* 58 */ { kind: 'if', file, line: 84, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
-  /* 59 */ { kind: 'if', file, line: 92, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
-  /* 60 */ { kind: 'assign', file, line: 93, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
-  /* 61 */ { kind: 'assign', file, line: 95, column: 5, text: 'settings := given', field: 'settings' },
-  /* 62 */ { kind: 'assign', file, line: 96, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 63 */ { kind: 'assign', file, line: 100, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
-  /* 64 */ { kind: 'when', file, line: 104, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
-  /* 65 */ { kind: 'assign', file, line: 105, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
-  /* 66 */ { kind: 'assign', file, line: 106, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 67 */ { kind: 'if', file, line: 122, column: 8, text: 'isDue and missing == {}' },
-  /* 68 */ { kind: 'if', file, line: 151, column: 8, text: 'isAgreed() and actsForSite' },
-  /* 69 */ { kind: 'when', file, line: 153, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
-  /* 70 */ { kind: 'assign', file, line: 154, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
-  /* 71 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 37, column: 8, text: 'peer in keys(contacts)' },
-  /* 72 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 38, column: 7, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 73 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 40, column: 15, text: 'isAgreed()' },
-  /* 74 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 46, column: 10, text: 'peer in keys(contacts) - keys(statements)', reason: 'the sender is no member, or has listed this one since' },
-  /* 75 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 47, column: 5, text: 'unlistedBy := unlistedBy + { peer }', field: 'unlistedBy' },
-  /* 76 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 52, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
-  /* 77 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 53, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
-  /* 78 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 8, text: 'not isFresh' },
-  /* 79 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 58, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 80 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 59, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
-  /* 81 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 60, column: 10, text: 'echo == Some(challengeTo(peer))' },
-  /* 82 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 60, column: 44, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 83 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 61, column: 10, text: 'not isKnown' },
-  /* 84 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 62, column: 7, text: 'unlistedBy := unlistedBy - { peer }', field: 'unlistedBy' },
-  /* 85 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 63, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
-  /* 86 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 64, column: 7, text: 'statements[peer] := statement', field: 'statements' },
-  /* 87 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 65, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
-  /* 88 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 67, column: 8, text: 'asks' },
-  /* 89 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 67, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 90 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 74, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 91 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 76, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
-  /* 92 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 116, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 0 */ { kind: 'when', file, line: 135, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
+  /* 1 */ { kind: 'assign', file, line: 140, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
+  /* 2 */ { kind: 'assign', file, line: 141, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
+  /* 3 */ { kind: 'assign', file, line: 142, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 4 */ { kind: 'when', file, line: 147, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
+  /* 5 */ { kind: 'if', file, line: 148, column: 8, text: 'agreesOnList(settings)' },
+  /* 6 */ { kind: 'if', file, line: 170, column: 10, text: 'isLater or isChosen' },
+  /* 7 */ { kind: 'if', file, line: 172, column: 8, text: 'keys(settings.members) subset sharingFile()' },
+  /* 8 */ { kind: 'if', file, line: 179, column: 8, text: 'addresses != contacts' },
+  /* 9 */ { kind: 'assign', file, line: 182, column: 5, text: 'contacts := addresses', field: 'contacts' },
+  /* 10 */ { kind: 'assign', file, line: 183, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
+  /* 11 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 83, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 12 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 85, column: 18, text: 'incarnation != 0' },
+  /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 86, column: 22, text: 'incarnation != 0' },
+  /* 14 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 87, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
+  /* 15 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 91, column: 22, text: 'not agreesOnList(it.settings)' },
+  /* 16 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 92, column: 15, text: 'peer in unversioned' },
+  /* 17 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 93, column: 14, text: 'peer in unanswered', reason: 'it is known to make no statement' },
+  /* 18 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 94, column: 9, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 98, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 99, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
+  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 100, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
+  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 108, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 24 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 120, column: 8, text: 'busy != isBusy or not armed(restate)' },
+  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 123, column: 5, text: 'isBusy := busy', field: 'isBusy' },
+  /* 26 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 129, column: 5, text: 'stated := Some(own)', field: 'stated' },
+  /* 27 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 130, column: 5, text: 'owed := {}', field: 'owed' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 131, column: 5, text: 'polled := {}', field: 'polled' },
+  /* 29 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 132, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
+  /* 30 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 141, column: 8, text: 'not asked subset told' },
+  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 145, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
+  /* 32 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 146, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
+  /* 33 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 147, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
+  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 148, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
+  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 149, column: 5, text: 'unanswered := unanswered & keys(contacts)', field: 'unanswered' },
+  /* 36 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 150, column: 5, text: 'unlistedBy := unlistedBy & keys(contacts)', field: 'unlistedBy' },
+  /* 37 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
+  /* 38 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
+  /* 39 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot, facts)' },
+  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
+  /* 41 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
+  /* 42 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 43 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 44 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
+  /* 45 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
+  /* 46 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
+  /* 47 */ { kind: 'assign', file, line: 79, column: 5, text: 'settings := given', field: 'settings' },
+  /* 48 */ { kind: 'assign', file, line: 80, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
+  /* 49 */ { kind: 'assign', file, line: 81, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
+  /* 50 */ { kind: 'if', file, line: 82, column: 8, text: 'config.storesInCluster' },
+  /* 51 */ { kind: 'assign', file, line: 82, column: 33, text: 'inCluster := restored', field: 'inCluster' },
+  /* 52 */ { kind: 'if', file, line: 83, column: 8, text: 'wasInUse' },
+  /* 53 */ { kind: 'assign', file, line: 84, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
+  /* 54 */ { kind: 'if', file, line: 86, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
+  /* 55 */ { kind: 'if', file, line: 94, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
+  /* 56 */ { kind: 'assign', file, line: 95, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
+  /* 57 */ { kind: 'assign', file, line: 97, column: 5, text: 'settings := given', field: 'settings' },
+  /* 58 */ { kind: 'assign', file, line: 98, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 59 */ { kind: 'assign', file, line: 102, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
+  /* 60 */ { kind: 'when', file, line: 106, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
+  /* 61 */ { kind: 'assign', file, line: 107, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
+  /* 62 */ { kind: 'assign', file, line: 108, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 63 */ { kind: 'if', file, line: 124, column: 8, text: 'isDue and missing == {}' },
+  /* 64 */ { kind: 'if', file, line: 153, column: 8, text: 'isAgreed() and actsForSite' },
+  /* 65 */ { kind: 'when', file, line: 155, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
+  /* 66 */ { kind: 'assign', file, line: 156, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
+  /* 67 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 35, column: 8, text: 'peer in keys(contacts)' },
+  /* 68 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 36, column: 7, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 69 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 38, column: 15, text: 'isAgreed()' },
+  /* 70 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 44, column: 10, text: 'peer in keys(contacts) - keys(statements)', reason: 'the sender is no member, or has listed this one since' },
+  /* 71 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 45, column: 5, text: 'unlistedBy := unlistedBy + { peer }', field: 'unlistedBy' },
+  /* 72 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 50, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
+  /* 73 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 51, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
+  /* 74 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 55, column: 8, text: 'not isFresh' },
+  /* 75 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 56, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 76 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
+  /* 77 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 58, column: 10, text: 'not isKnown' },
+  /* 78 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 58, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
+  /* 79 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 59, column: 7, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 80 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 60, column: 7, text: 'unlistedBy := unlistedBy - { peer }', field: 'unlistedBy' },
+  /* 81 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 61, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
+  /* 82 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 62, column: 7, text: 'statements[peer] := statement', field: 'statements' },
+  /* 83 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 63, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
+  /* 84 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 65, column: 8, text: 'asks' },
+  /* 85 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 65, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 86 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 72, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 87 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 74, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
+  /* 88 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 113, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 89 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 114, column: 8, text: 'config.callsRoll' },
+  /* 90 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 114, column: 27, text: 'unanswered := keys(contacts) - { self }', field: 'unanswered' },
+  /* 91 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 115, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
 ]
 
 const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
@@ -1105,7 +1093,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
   emits: [CheckLeaseShape, ContactsChangedShape, MembersForcedShape, ElectorateChangedShape],
   sites,
   rules,
-  configure: (self, given) => configure(settings, self, given),
+  configure: (self, given, deployed) => configure(settings, self, given, deployed),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

@@ -31,20 +31,15 @@ part of RegistryMembers {
     { n for n in keys(agreement.members) where facts.promisee == Some(n) or n == self and facts.version != None }
 
   routine takePartInBallot(facts: LeaseFacts) {
-    let before = agreement.promised
-    agreement.promised := highest([before] + [it.agreement.promised for _, it in current(facts)])
+    agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])
     // A list that any member has accepted may have been chosen.
     let earlier = highest([it.agreement.accepted for _, it in current(facts)])
     propose(if earlier is Some(it) then Some(it.members) else wantedStep(facts))
     when agreement.promised is Some(ballot) else "no change is in progress"
-    if agreement.promised != before {
-      for peer in keys(statements) { renewChallenge(peer) }
-      callRoll()
-    }
     let isPrepared =
       isQuorum({ n for n, it in binding(facts) where it.promised == Some(ballot) })
         and (earlier ?? ballot).members == ballot.members
-    if (isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot.members, facts) {
+    if (isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot, facts) {
       agreement.accepted := Some(ballot)
     }
     if isQuorum(acceptorsOf(ballot, facts)) { adopt(agreement.version + 1, ballot.members) }
@@ -65,11 +60,11 @@ part of RegistryMembers {
     mayPropose := false
   }
 
-  /// Whether a majority of a list can vote, and has answered since this member's promise and at the latest roll call. A list without
-  /// one could neither renew the lease nor be changed again.
-  fn hasMajority(next: MemberList, facts: LeaseFacts): bool {
-    let free = { n for n, it in statements + { self: statementWith(facts) } where it.settled }
-    return 2 * size(keys(next) & (free + unversioned) - unanswered) > size(next)
+  /// Whether a majority of the ballot's list can vote, and has answered both the ballot and the latest roll call. A list without one
+  /// could neither renew the lease nor be changed again.
+  fn hasMajority(ballot: Ballot, facts: LeaseFacts): bool {
+    let ready = { n for n, it in current(facts) where it.agreement.promised == Some(ballot) and it.settled }
+    return 2 * size(keys(ballot.members) & (ready + unversioned) - unanswered) > size(ballot.members)
   }
 
   /// A site that has accepted its own removal has no lease. A blank member may have promised one to any other.

@@ -36,6 +36,8 @@ machine RegistryMembers {
     storesInCluster: bool = false
     /// `--wait-for-all`: a site without state waits until all sites have answered it, however long that takes.
     waitsForAll: bool = false
+    /// Without the roll call, a member that has answered once counts for good. That only allows more steps, and needs far fewer states.
+    callsRoll: bool = false deployed true
   }
   durable {
     agreement: Agreement = Agreement(version: noVersion, members: {})

@@ -31,8 +31,6 @@ part of RegistryMembers {
 
   fn challengeTo(peer: Node): Challenge = Challenge(incarnation: ownProcess, count: get(sessions, peer) ?? 0)
 
-  routine renewChallenge(peer: Node) { sessions[peer] := challengeTo(peer).count + 1 }
-
   on AskStatement from peer {
     if peer in keys(contacts) {
       owed := owed + { peer }
@@ -57,8 +55,8 @@ part of RegistryMembers {
     if not isFresh {
       polled := polled + { peer }
     } else if not isKnown or statement.agreement.version >= statements[peer].agreement.version {
-      if echo == Some(challengeTo(peer)) { unanswered := unanswered - { peer } }
-      if not isKnown { renewChallenge(peer) }
+      if not isKnown { sessions[peer] := challengeTo(peer).count + 1 }
+      unanswered := unanswered - { peer }
       unlistedBy := unlistedBy - { peer }
       processes[peer] := challenge.incarnation
       statements[peer] := statement
@@ -112,14 +110,10 @@ part of RegistryMembers {
   }
 
   on restate {
-    callRoll()
+    polled := keys(contacts)
+    if config.callsRoll { unanswered := keys(contacts) - { self } }
     mayPropose := true
     review()
-  }
-
-  routine callRoll() {
-    polled := keys(contacts)
-    unanswered := keys(contacts) - { self }
   }
 
   routine scheduleRepeat(busy: bool) {

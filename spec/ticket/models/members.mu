@@ -146,8 +146,8 @@ model MembersLeaseRaces of MemberRules {
 
 /// The arbitrator has died. Its successor makes its statement and dies too, before the second site has the new file.
 model SuccessorDies of MemberRules {
-  nodes old: 3
-  nodes new: 2 of BareMember { MemberHost { first: otherArbitrator } }
+  nodes old: 3 { RegistryMembers { callsRoll: true } }
+  nodes new: 2 of BareMember { MemberHost { first: otherArbitrator }, RegistryMembers { callsRoll: true } }
   world {
     operator SeekLease at { 1, 2 } <= 0
     schedule {

@@ -51,6 +51,6 @@ mutant IgnoresEarlierBallot of RegistryMembers on MembersDisputed {
 
 /// A step counts the members that have made a statement at any time.
 mutant CountsOldStatements of RegistryMembers on SuccessorDies {
-  change `and hasMajority(ballot.members, facts)` to ``
+  change `and hasMajority(ballot, facts)` to ``
   caught by keepsMajority
 }

@@ -72,7 +72,9 @@ scenario "an immediate grant ends the wait of a blank site, and that of a confir
   expect 1.granted
 }
 
-scenario "the roll call finds a dead member, and its return" on ThreeMembers {
+scenario "the roll call finds a dead member, and its return" on ThreeMembers with {
+  RegistryMembers { callsRoll: true }
+} {
   settle for 10s
   expect 1.RegistryMembers.unanswered == {}
   crash 3

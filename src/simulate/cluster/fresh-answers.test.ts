@@ -58,7 +58,7 @@ test('a member that keeps its old file can accept a step to members that it does
 })
 
 test.each([
-  ['step-without-majority', 'and hasMajority(ballot.members, facts)', ''],
+  ['step-without-majority', 'and hasMajority(ballot, facts)', ''],
   ['step-beside-promises', 'and not backsFormerOwner(facts)', ''],
 ])('a step of the members waits for a majority that can vote: %s', async (name, from, to) => {
   expect((await play(keptTrial(name, spec))).property).toBeUndefined()
