@@ -218,9 +218,9 @@ const Pending$ = maker<Result>('kind')
 const Success$ = maker<Result>('kind')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
 const NoSite$ = maker<Result>('kind')
+const MembersUnsettled$ = maker<MembersUnsettled>('kind')
 const More$ = maker<Result>('kind')
 const Overgrant$ = maker<Result>('kind')
-const MembersUnsettled$ = maker<MembersUnsettled>('kind')
 const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term', 'offer', 'incarnation')
 const Redirect$ = maker<Result>('kind', 'owner')
 const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
@@ -695,35 +695,35 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
 function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChanged): void {
   const { config, self, state } = x
   const before2 = state.electorate ?? now
-  if (x.asked(183, state.electorate === null)) {
-    state.round = x.wrote(184, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:70:38'))
+  if (x.asked(184, state.electorate === null)) {
+    state.round = x.wrote(185, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:74:38'))
   }
-  state.electorate = x.wrote(185, now)
+  state.electorate = x.wrote(186, now)
   outwaitLongerLeases(
     x,
     max(
       concat(
         List.of<number>(0),
         new List<number>(
-          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:72:37')),
+          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:76:37')),
         ),
       ),
-      'spec/ticket/electorate.mu:72:25',
+      'spec/ticket/electorate.mu:76:25',
     ),
   )
   recallPromise(x)
   endBlankWait(x)
-  if (x.asked(186, !mayOwn(x, self))) {
-    state.grantWaits = x.wrote(187, false)
+  if (x.asked(187, !mayOwn(x, self))) {
+    state.grantWaits = x.wrote(188, false)
   }
-  if (x.asked(188, state.grantWaits && mayStand(x, 'Admin'))) {
+  if (x.asked(189, state.grantWaits && mayStand(x, 'Admin'))) {
     elect(x, 'Admin')
   }
-  if (!x.asked(189, state.phase === 'Leader')) return x.refuse(189) // only the owner counts acknowledgements
-  state.takers = x.wrote(190, keepKeys(state.takers, now.candidates))
-  if (x.asked(191, now.version !== before2.version || !same(now.voters, before2.voters))) {
+  if (!x.asked(190, state.phase === 'Leader')) return x.refuse(190) // only the owner counts acknowledgements
+  state.takers = x.wrote(191, keepKeys(state.takers, now.candidates))
+  if (x.asked(192, now.version !== before2.version || !same(now.voters, before2.voters))) {
     sendHeartbeat(x)
-  } else if (x.asked(192, state.asked === 'OfHeartbeat')) {
+  } else if (x.asked(193, state.asked === 'OfHeartbeat')) {
     sendRequest(
       x,
       'OfHeartbeat',
@@ -739,46 +739,46 @@ function onCheckLease(x: TicketWork): void {
     kind: 'LeaseChecked',
     facts: leaseFacts(
       x,
-      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:108:75', expires) > 0,
+      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:112:75', expires) > 0,
     ),
   }))
 }
 
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(193, config.volatile || config.floating)) {
+  if (x.asked(194, config.volatile || config.floating)) {
     clearStoredState(x)
   }
-  if (!x.asked(194, !config.floating)) return x.refuse(194) // a floating member waits for the state in its cluster
-  if (x.asked(195, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
-    state.committed = x.wrote(196, state.term)
+  if (!x.asked(195, !config.floating)) return x.refuse(195) // a floating member waits for the state in its cluster
+  if (x.asked(196, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(197, state.term)
   }
-  if (x.asked(197, tracksVacancy(x) && state.leader === self)) {
-    state.vacant = x.wrote(198, true)
+  if (x.asked(198, tracksVacancy(x) && state.leader === self)) {
+    state.vacant = x.wrote(199, true)
   }
-  state.promisedFor = x.wrote(199, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '239:37')))
-  if (x.asked(200, isBlank(x))) {
+  state.promisedFor = x.wrote(200, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '239:37')))
+  if (x.asked(201, isBlank(x))) {
     x.arm(restartWait, delay(state.promisedFor, '240:20'))
   }
-  if (x.asked(201, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(202, true)
+  if (x.asked(202, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(203, true)
   }
-  state.unverified = x.wrote(203, waitsForStop(x) && state.active && config.assisted)
-  if (x.asked(204, withholdsVoteWhileActive(x) && state.active)) {
+  state.unverified = x.wrote(204, waitsForStop(x) && state.active && config.assisted)
+  if (x.asked(205, withholdsVoteWhileActive(x) && state.active)) {
     x.arm(hold, delay(state.promisedFor, '243:48'))
   }
-  if (x.asked(205, state.granted && !revokesOldGrant(x))) {
+  if (x.asked(206, state.granted && !revokesOldGrant(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(206, state.active)) {
+  } else if (x.asked(207, state.active)) {
     writeGrant(x, false)
   }
-  if (x.asked(207, waitsAfterRevoke(x) && state.revoked)) {
+  if (x.asked(208, waitsAfterRevoke(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(208, state.leader !== null && state.leader !== self)) {
-    x.become(209, 'Follower')
-    if (x.asked(210, guardsPromisedTerm(x))) {
-      state.pledged = x.wrote(211, Math.max(state.term, state.lastOwned))
+  if (x.asked(209, state.leader !== null && state.leader !== self)) {
+    x.become(210, 'Follower')
+    if (x.asked(211, guardsPromisedTerm(x))) {
+      state.pledged = x.wrote(212, Math.max(state.term, state.lastOwned))
     }
     x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '251:7'))
   } else {
@@ -798,27 +798,27 @@ function onResume(
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
 ): void {
   const { config, state } = x
-  if (!x.asked(212, config.floating && !state.resumed)) return x.refuse(212) // the member has its own state
-  state.resumed = x.wrote(213, true)
-  state.revoked = x.wrote(214, wasRevoked)
-  state.revoking = x.wrote(215, wasRevoking)
-  state.vacant = x.wrote(216, inUse && !state.revoked)
-  if (x.asked(217, inUse || state.revoked)) {
-    state.lastOwned = x.wrote(218, last2)
+  if (!x.asked(213, config.floating && !state.resumed)) return x.refuse(213) // the member has its own state
+  state.resumed = x.wrote(214, true)
+  state.revoked = x.wrote(215, wasRevoked)
+  state.revoking = x.wrote(216, wasRevoking)
+  state.vacant = x.wrote(217, inUse && !state.revoked)
+  if (x.asked(218, inUse || state.revoked)) {
+    state.lastOwned = x.wrote(219, last2)
   }
-  if (x.asked(219, state.revoked)) {
-    state.term = x.wrote(220, last2)
-    state.committed = x.wrote(221, last2)
+  if (x.asked(220, state.revoked)) {
+    state.term = x.wrote(221, last2)
+    state.committed = x.wrote(222, last2)
     x.arm(stopping, config.acquireAfter)
   }
-  state.active = x.wrote(222, true)
-  if (x.asked(223, state.principal)) {
+  state.active = x.wrote(223, true)
+  if (x.asked(224, state.principal)) {
     joinProtocol(x)
   }
-  if (x.asked(224, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(225, state.principal && validFor > 0 && !state.revoked)) {
     markComplete(x)
-    state.granted = x.wrote(225, true)
-    state.vacant = x.wrote(226, true)
+    state.granted = x.wrote(226, true)
+    state.vacant = x.wrote(227, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/floating.mu:27:7'))
     elect(x, 'Reacquire')
   } else {
@@ -833,31 +833,31 @@ function onCandidacyChanged(
 ): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(227, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(228, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(228, newOffer)
-  state.value = x.wrote(229, bid)
-  state.willing = x.wrote(230, isWilling)
-  state.principal = x.wrote(231, actsForSite)
-  if (x.asked(232, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(229, newOffer)
+  state.value = x.wrote(230, bid)
+  state.willing = x.wrote(231, isWilling)
+  state.principal = x.wrote(232, actsForSite)
+  if (x.asked(233, isSilent(x) && !wasSilent)) {
     leaveProtocol(x)
-  } else if (x.asked(233, wasSilent && !isSilent(x))) {
+  } else if (x.asked(234, wasSilent && !isSilent(x))) {
     joinProtocol(x)
   }
-  if (x.asked(234, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(235, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // this site has no reason to start an election
   if (!x.asked(
-    235,
+    236,
     newOffer !== null && wouldTake(newOffer) && state.leader === null && !state.revoked,
-  )) return x.refuse(235)
-  state.vacant = x.wrote(236, true)
-  if (x.asked(237, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
+  )) return x.refuse(236)
+  state.vacant = x.wrote(237, true)
+  if (x.asked(238, state.phase === 'Init' && !has(state.armed, retryTimeout))) {
     x.arm(retryTimeout, config.timeout)
   }
-  if (x.asked(238, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
+  if (x.asked(239, state.phase === 'Follower' && !has(state.armed, retryTimeout) && !state.consulting)) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:28:75', 0))
   }
 }
@@ -865,7 +865,7 @@ function onCandidacyChanged(
 /** spec/ticket/bidding.mu */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(239, state.leader === null && !has(state.armed, retryTimeout))) {
+  if (x.asked(240, state.leader === null && !has(state.armed, retryTimeout))) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:45:53', 0))
   }
 }
@@ -874,15 +874,15 @@ function onAbstain(x: TicketWork): void {
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire at the members that missed the release
-  if (!x.asked(240, state.retry < config.retries)) return x.refuse(240)
-  state.retry = x.wrote(241, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
+  if (!x.asked(241, state.retry < config.retries)) return x.refuse(241)
+  state.retry = x.wrote(242, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
   announceRelease(x)
 }
 
 /** spec/ticket/handover.mu */
 function onSiteUnavailable(x: TicketWork): void {
   // the ticket cannot be released to another site
-  if (!x.asked(242, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(242)
+  if (!x.asked(243, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(243)
   release(x)
 }
 
@@ -890,28 +890,28 @@ function onSiteUnavailable(x: TicketWork): void {
 function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke, peer: NodeId): void {
   const { config, state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(243, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(243)
-  if (!x.asked(244, !isSilent(x))) return x.refuse(244) // another partition may act for this site
+  if (!x.asked(244, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(244)
+  if (!x.asked(245, !isSilent(x))) return x.refuse(245) // another partition may act for this site
   const unowned = ordersByLastOwned(x) && state.leader === null && theirs >= state.lastOwned
   // the sender is not the owner
-  if (!x.asked(245, state.revoked || state.leader === peer || unowned)) return x.refuse(245)
+  if (!x.asked(246, state.revoked || state.leader === peer || unowned)) return x.refuse(246)
   // the ticket was granted again after that revoke
   if (!x.asked(
-    246,
+    247,
     state.revoked || !guardsPromisedTerm(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(246)
-  if (x.asked(247, !state.revoked)) {
+  )) return x.refuse(247)
+  if (x.asked(248, !state.revoked)) {
     markRevoked(x, theirs)
-    if (x.asked(248, waitsAfterRevoke(x) && !drained)) {
+    if (x.asked(249, waitsAfterRevoke(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(249, state.revoking)) {
+    if (x.asked(250, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(250, ordersByLastOwned(x))) {
+  if (x.asked(251, ordersByLastOwned(x))) {
     skipTo(x, theirs)
-    state.lastOwned = x.wrote(251, Math.max(state.lastOwned, theirs))
+    state.lastOwned = x.wrote(252, Math.max(state.lastOwned, theirs))
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
@@ -923,36 +923,36 @@ function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke,
  */
 function onRevokeTicket(x: TicketWork): void {
   const { self, state } = x
-  state.grantWaits = x.wrote(252, false)
+  state.grantWaits = x.wrote(253, false)
   const owner = state.leader
   matched: {
     {
-      if (x.asked(253, isSilent(x))) {
+      if (x.asked(254, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(254, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(255, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(255, !isSite(x))) {
+      if (x.asked(256, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: sites(x), term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(256, owner !== self)) {
+      if (x.asked(257, owner !== self)) {
         forwardToOwner(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(257, state.revoking)) {
+      if (x.asked(258, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -970,13 +970,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(258, owner !== self)) {
+      if (x.asked(259, owner !== self)) {
         forwardToOwner(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(259, mayRelease(x))) {
+      if (x.asked(260, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -989,12 +989,12 @@ function onReleaseTicket(x: TicketWork): void {
 /** The sender repeats the command until it has completed. (spec/ticket/handover.mu) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(260, isSite(x) && !isSilent(x))) return x.refuse(260) // this member cannot own the ticket
+  if (!x.asked(261, isSite(x) && !isSilent(x))) return x.refuse(261) // this member cannot own the ticket
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(261, ours && command === 'ToRevoke')) {
+  if (x.asked(262, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(262, ours && mayRelease(x))) {
+  } else if (x.asked(263, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1009,8 +1009,8 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(263, true)
-  if (x.asked(264, handsOverOnShutdown(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(264, true)
+  if (x.asked(265, handsOverOnShutdown(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
@@ -1021,9 +1021,9 @@ function onShutDown(x: TicketWork): void {
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(265, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(265)
+  if (!x.asked(266, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(266)
   if (status === 'AllStopped') {
-    state.active = x.wrote(266, false)
+    state.active = x.wrote(267, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else if (status === 'NodeShutDown') {
@@ -1031,8 +1031,8 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   } else {
     x.ignore('the owner keeps the ticket until a node is back')
   }
-  if (x.asked(267, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
-    state.unverified = x.wrote(268, false)
+  if (x.asked(268, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
+    state.unverified = x.wrote(269, false)
   }
   handOver(x)
 }
@@ -1040,14 +1040,14 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
 /** spec/ticket/site-grant.mu */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(269, false)
+  state.active = x.wrote(270, false)
   handOver(x)
 }
 
 /** spec/ticket/site-grant.mu */
 function onHold(x: TicketWork): void {
   const { state } = x
-  if (x.asked(270, state.phase !== 'Leader')) {
+  if (x.asked(271, state.phase !== 'Leader')) {
     exit(x)
   }
 }
@@ -1058,19 +1058,19 @@ function onHold(x: TicketWork): void {
  */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(271, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(272, self)
-    state.term = x.wrote(273, Math.max(state.term, theirs))
-    state.committed = x.wrote(274, state.term)
-    state.lastOwned = x.wrote(275, Math.max(state.lastOwned, theirs))
+  if (x.asked(272, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(273, self)
+    state.term = x.wrote(274, Math.max(state.term, theirs))
+    state.committed = x.wrote(275, state.term)
+    state.lastOwned = x.wrote(276, Math.max(state.lastOwned, theirs))
     x.arm(retryTimeout, config.timeout)
   }
-  if (!x.asked(276, state.phase !== 'Leader')) return x.refuse(276) // the next renewal replaces the grant
-  state.active = x.wrote(277, true)
-  if (x.asked(278, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(277, state.phase !== 'Leader')) return x.refuse(277) // the next renewal replaces the grant
+  state.active = x.wrote(278, true)
+  if (x.asked(279, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     writeGrant(x, false)
   } else {
-    state.granted = x.wrote(279, true)
+    state.granted = x.wrote(280, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/site-grant.mu:64:7'))
   }
 }
@@ -1081,15 +1081,15 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
  */
 function onHandGrantFound(x: TicketWork): void {
   const { config, self, state } = x
-  state.active = x.wrote(280, true)
+  state.active = x.wrote(281, true)
   if (x.asked(
-    281,
+    282,
     keepsHandGrant(x) &&
       (state.leader ?? self) === self &&
       !(state.revoked || state.revoking || state.leaving || isSilent(x)),
   )) {
-    state.granted = x.wrote(282, true)
-    state.vacant = x.wrote(283, true)
+    state.granted = x.wrote(283, true)
+    state.vacant = x.wrote(284, true)
     x.arm(inherited, config.expire)
     x.arm(
       hold,
@@ -1101,7 +1101,7 @@ function onHandGrantFound(x: TicketWork): void {
         'spec/ticket/site-grant.mu:75:7',
       ),
     )
-    if (x.asked(284, state.phase === 'Init' || state.phase === 'Follower')) {
+    if (x.asked(285, state.phase === 'Init' || state.phase === 'Follower')) {
       elect(x, 'Reacquire')
     }
   } else {
@@ -1117,7 +1117,7 @@ function onInherited(x: TicketWork): void {
 /** spec/ticket/status-exchange.mu */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(285, !isSilent(x))) return x.refuse(285) // another partition may act for this site
+  if (!x.asked(286, !isSilent(x))) return x.refuse(286) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
@@ -1133,7 +1133,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
     peer,
   )
   if (x.asked(
-    286,
+    287,
     pollsOffers(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
@@ -1151,36 +1151,36 @@ function onMyIndex(
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(287, !isSilent(x))) return x.refuse(287) // another partition may act for this site
-  if (x.asked(288, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
+  if (!x.asked(288, !isSilent(x))) return x.refuse(288) // another partition may act for this site
+  if (x.asked(289, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
     x.arm(retryTimeout, config.timeout)
   }
   if (x.asked(
-    289,
+    290,
     tracksVacancy(x) && (isVacant || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
-    state.vacant = x.wrote(290, true)
+    state.vacant = x.wrote(291, true)
     skipTo(x, theirs)
     x.arm(retryTimeout, config.timeout)
   }
-  if (!x.asked(291, validFor > 0 && !isOver(x, theirs))) return x.refuse(291) // the peer knows of no current owner
-  if (!x.asked(292, !has(state.armed, expires))) return x.refuse(292) // this member already knows of a lease
+  if (!x.asked(292, validFor > 0 && !isOver(x, theirs))) return x.refuse(292) // the peer knows of no current owner
+  if (!x.asked(293, !has(state.armed, expires))) return x.refuse(293) // this member already knows of a lease
   matched: {
     if (owner === null) {
       x.ignore('the ticket has no owner')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(293, owner === self)) {
+      if (x.asked(294, owner === self)) {
         x.ignore('the lease is that of an earlier incarnation of this member')
         break matched
       }
     }
     if (owner !== null) {
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
-      if (x.asked(294, state.electorate !== null)) {
+      if (x.asked(295, state.electorate !== null)) {
         recallPromise(x)
       }
       break matched
@@ -1196,7 +1196,7 @@ function onMyIndex(
 function onInquiry(x: TicketWork): void {
   const { config } = x
   // the ticket is known to be in use, or this member does not act for its site
-  if (!x.asked(295, isIdle(x) && !isSilent(x))) return x.refuse(295)
+  if (!x.asked(296, isIdle(x) && !isSilent(x))) return x.refuse(296)
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(
     inquiry,
@@ -1207,7 +1207,7 @@ function onInquiry(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(296, promiseCoversStop(x) || config.acquireAfter === 0)) {
+  if (x.asked(297, promiseCoversStop(x) || config.acquireAfter === 0)) {
     loseOwner(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
@@ -1227,7 +1227,7 @@ function onExpiresInLeader(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(297, config.assisted)) {
+  if (x.asked(298, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   sendHeartbeat(x)
@@ -1236,7 +1236,7 @@ function onRenew(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function onClockStepped(x: TicketWork): void {
   const { state } = x
-  state.stepped = x.wrote(298, true)
+  state.stepped = x.wrote(299, true)
   sendHeartbeat(x)
 }
 
@@ -1248,57 +1248,57 @@ function onAck(
 ): void {
   const { self, state } = x
   if (x.asked(
-    299,
+    300,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     recordOffer(x, rival, peer)
   }
   // no such acknowledgement is awaited
   if (!x.asked(
-    300,
+    301,
     state.asked === request &&
       (theirs === state.term || ordersByLastOwned(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
-  )) return x.refuse(300)
+  )) return x.refuse(301)
   // the acknowledgement is for another heartbeat
-  if (!x.asked(301, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(301)
-  if (!x.asked(302, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(302) // this site is being retired
+  if (!x.asked(302, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(302)
+  if (!x.asked(303, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(303) // this site is being retired
   // the lease is over
   if (!x.asked(
-    303,
+    304,
     request !== 'OfHeartbeat' ||
       !timesLeaseFromHeartbeat(x) ||
       x.left('spec/ticket/lease.mu:109:69', pendingLease) > 0 && x.left('spec/ticket/lease.mu:109:97', expires) > 0,
-  )) return x.refuse(303)
-  state.acked = x.wrote(304, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(305, blank && discountsBlankMembers(x) && !state.confirmed)) {
-    state.blanks = x.wrote(306, union(state.blanks, setOf<NodeId>([peer])))
+  )) return x.refuse(304)
+  state.acked = x.wrote(305, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(306, blank && discountsBlankMembers(x) && !state.confirmed)) {
+    state.blanks = x.wrote(307, union(state.blanks, setOf<NodeId>([peer])))
   }
-  state.unanswered = x.wrote(307, without(state.unanswered, setOf<NodeId>([peer])))
-  if (x.asked(308, subset(sites(x), state.acked))) {
+  state.unanswered = x.wrote(308, without(state.unanswered, setOf<NodeId>([peer])))
+  if (x.asked(309, subset(sites(x), state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(309, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+  if (x.asked(310, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
     state.unanswered = x.wrote(
-      310,
+      311,
       isSoleOwner(x) && !has(state.armed, commit) ? emptySet<NodeId>() : without(sites(x), state.acked),
     )
-    if (x.asked(311, !isSoleOwner(x))) {
-      if (x.asked(312, has(state.armed, commit))) {
+    if (x.asked(312, !isSoleOwner(x))) {
+      if (x.asked(313, has(state.armed, commit))) {
         x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
       }
-    } else if (x.asked(313, wereBoundTogether(x))) {
+    } else if (x.asked(314, wereBoundTogether(x))) {
       confirm(x)
     } else {
-      state.ackedBefore = x.wrote(314, union(state.ackedBefore, state.acked))
+      state.ackedBefore = x.wrote(315, union(state.ackedBefore, state.acked))
       sendHeartbeat(x)
     }
-  } else if (x.asked(315, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(316, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(316, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(317, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(317, subset(members(x), state.acked))) {
-    state.asked = x.wrote(318, null)
+  if (x.asked(318, subset(members(x), state.acked))) {
+    state.asked = x.wrote(319, null)
     x.cancel(retryTimeout)
   }
 }
@@ -1320,23 +1320,23 @@ function onHeartbeat(
   peer: NodeId,
 ): void {
   const { state } = x
-  if (!x.asked(319, !isSilent(x))) return x.refuse(319) // another partition may act for this site
+  if (!x.asked(320, !isSilent(x))) return x.refuse(320) // another partition may act for this site
   // the sender may count another majority
-  if (!x.asked(320, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(320)
+  if (!x.asked(321, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(321)
   const other = state.leader !== null && state.leader !== peer
-  if (x.asked(321, isOver(x, theirs))) {
-    if (x.asked(322, catchesUpOnTerm(x))) {
+  if (x.asked(322, isOver(x, theirs))) {
+    if (x.asked(323, catchesUpOnTerm(x))) {
       reject(x, 'TermOutdated', peer)
     }
-  } else if (x.asked(323, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
+  } else if (x.asked(324, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
     if (x.asked(
-      324,
+      325,
       state.phase === 'Leader' && yieldsToMajority(x) && theirs > state.term && state.asked !== 'OfHeartbeat',
     )) {
       sendHeartbeat(x)
     }
-  } else if (x.asked(325, other && theirs < state.term)) {
+  } else if (x.asked(326, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     promise(x, peer, theirs, leaseOf(x, peer, validFor))
@@ -1347,9 +1347,9 @@ function onHeartbeat(
 /** spec/ticket/lease.mu */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(326, !isSilent(x))) return x.refuse(326) // another partition may act for this site
-  if (!x.asked(327, !isOver(x, theirs))) return x.refuse(327) // the term of the update is over
-  if (x.asked(328, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(327, !isSilent(x))) return x.refuse(327) // another partition may act for this site
+  if (!x.asked(328, !isOver(x, theirs))) return x.refuse(328) // the term of the update is over
+  if (x.asked(329, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -1371,30 +1371,30 @@ function onDelay(x: TicketWork): void {
  */
 function onEligibilityChecked(x: TicketWork, { obstacle, available }: EligibilityChecked): void {
   const { config, self, state } = x
-  if (!x.asked(329, state.consulting)) return x.refuse(329) // it is decided
-  state.consulting = x.wrote(330, false)
+  if (!x.asked(330, state.consulting)) return x.refuse(330) // it is decided
+  state.consulting = x.wrote(331, false)
   matched: {
     if (obstacle === null) {
       campaign(x, state.reason)
       break matched
     }
     if (obstacle !== null) {
-      if (x.asked(331, isStopping(x) && (available || !state.unverified))) {
+      if (x.asked(332, isStopping(x) && (available || !state.unverified))) {
         campaign(x, state.reason)
         break matched
       }
     }
     if (obstacle !== null) {
-      if (x.asked(332, state.reason === 'Admin')) {
+      if (x.asked(333, state.reason === 'Admin')) {
         x.emit(Declined$({ kind: 'Declined', obstacle }))
-        state.forced = x.wrote(333, false)
+        state.forced = x.wrote(334, false)
         x.cancel(commit)
-        state.reason = x.wrote(334, 'TicketLost')
+        state.reason = x.wrote(335, 'TicketLost')
       }
-      if (x.asked(335, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
-        state.leader = x.wrote(336, null)
+      if (x.asked(336, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
+        state.leader = x.wrote(337, null)
       }
-      if (x.asked(337, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      if (x.asked(338, state.vacant || state.phase === 'Follower' && !state.revoked)) {
         x.arm(retryTimeout, config.timeout)
       }
       break matched
@@ -1410,17 +1410,17 @@ function onRequestVote(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(338, !isSilent(x))) return x.refuse(338) // another partition may act for this site
-  if (!x.asked(339, mayOwn(x, peer))) return x.refuse(339) // the sender is not a site of the registry
+  if (!x.asked(339, !isSilent(x))) return x.refuse(339) // another partition may act for this site
+  if (!x.asked(340, mayOwn(x, peer))) return x.refuse(340) // the sender is not a site of the registry
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !honoursRunningLease(x)
-  if (x.asked(340, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
+  if (x.asked(341, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
   }
   const outdated: boolean = (theirOwned !== null
     ? why !== 'Admin'
     : why === 'TicketLost' || ordersByLastOwned(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
-  if (x.asked(341, state.revoked && outdated)) {
+  if (x.asked(342, state.revoked && outdated)) {
     x.send(
       Rejected$({
         kind: 'Rejected',
@@ -1431,14 +1431,14 @@ function onRequestVote(
       }),
       peer,
     )
-  } else if (x.asked(342, owned && !givenAway)) {
+  } else if (x.asked(343, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
   } else if (x.asked(
-    343,
+    344,
     theirs < knownTerm(x) || guardsPromisedTerm(x) && has(state.armed, expires) && theirs <= state.pledged,
   )) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(344, !has(state.armed, hold))) {
+  } else if (x.asked(345, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
@@ -1451,21 +1451,21 @@ function onVoteForInCandidate(
 ): void {
   const { config, self, state } = x
   // the vote is not for this election
-  if (!x.asked(345, choice !== null && theirs === state.term)) return x.refuse(345)
-  if (!x.asked(346, countsVote(x, peer, incarnation))) return x.refuse(346) // the voter may have another file
-  state.votes = x.wrote(347, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(346, choice !== null && theirs === state.term)) return x.refuse(346)
+  if (!x.asked(347, countsVote(x, peer, incarnation))) return x.refuse(347) // the voter may have another file
+  state.votes = x.wrote(348, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x) && mayOwn(x, peer)
-  if (x.asked(348, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(349, int(state.deferred + 1, 'spec/ticket/election.mu:155:19'))
-    state.votedFor = x.wrote(350, null)
-    state.committed = x.wrote(351, state.term)
-    x.become(352, 'Follower')
+  if (x.asked(349, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(350, int(state.deferred + 1, 'spec/ticket/election.mu:155:19'))
+    state.votedFor = x.wrote(351, null)
+    state.committed = x.wrote(352, state.term)
+    x.become(353, 'Follower')
     x.arm(
       retryTimeout,
       delay(int(3 * config.timeout, 'spec/ticket/election.mu:159:28'), 'spec/ticket/election.mu:159:7'),
     )
   } else if (x.asked(
-    353,
+    354,
     subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:160:48') > size(members(x)),
   )) {
     win(x)
@@ -1480,12 +1480,12 @@ function onVoteForInFollower(
 ): void {
   const { state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(354, isLatest(x, peer, incarnation))) return x.refuse(354)
+  if (!x.asked(355, isLatest(x, peer, incarnation))) return x.refuse(355)
   // the election is over
   if (!x.asked(
-    355,
+    356,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(355)
+  )) return x.refuse(356)
   loseOwner(x, 'StepDown')
 }
 
@@ -1498,34 +1498,34 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(356, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(357, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('the rejection answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(357, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+      if (x.asked(358, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
         x.ignore('the ticket was granted again after that revoke')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(358, owner === self)) {
+      if (x.asked(359, owner === self)) {
         // the peer names this site as the owner
-        if (!x.asked(359, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(359)
+        if (!x.asked(360, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(360)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(360, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(361, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('the peer has not yet received the release')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(361, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
+      if (x.asked(362, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
         x.ignore('the peer has missed the revoke')
         break matched
       }
@@ -1535,21 +1535,21 @@ function onRejectedInCandidate(
       break matched
     }
     if (owner === null) {
-      if (x.asked(362, result === 'YouOutdated')) {
-        x.become(363, 'Init')
+      if (x.asked(363, result === 'YouOutdated')) {
+        x.become(364, 'Init')
         resetForOwner(x, null)
-        state.revoked = x.wrote(364, true)
+        state.revoked = x.wrote(365, true)
         inquireLater(x)
-        state.lastOwned = x.wrote(365, Math.max(state.lastOwned, theirs))
+        state.lastOwned = x.wrote(366, Math.max(state.lastOwned, theirs))
         skipTo(x, theirs)
-        if (x.asked(366, state.granted)) {
+        if (x.asked(367, state.granted)) {
           writeGrant(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(367, 'Follower')
-        state.votedFor = x.wrote(368, null)
+        x.become(368, 'Follower')
+        state.votedFor = x.wrote(369, null)
         x.cancel(retryTimeout)
         x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:216:9', 0))
       }
@@ -1569,51 +1569,53 @@ function onRejectedInLeader(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (x.asked(369, yieldsToMajority(x) && state.confirmed && (owner ?? self) !== self && validFor > 0)) {
-    if (x.asked(370, theirs > state.term)) {
+  if (x.asked(370, yieldsToMajority(x) && state.confirmed && (owner ?? self) !== self && validFor > 0)) {
+    if (x.asked(371, theirs > state.term)) {
       noteSuccessor(x, peer)
     }
     return
   }
   // the rejection answers an earlier request
   if (!x.asked(
-    371,
+    372,
     catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
-  )) return x.refuse(371)
-  if (!x.asked(372, x.left('spec/ticket/election.mu:230:10', expires) > 0)) return x.refuse(372) // the lease is over
+  )) return x.refuse(372)
+  if (!x.asked(373, x.left('spec/ticket/election.mu:230:10', expires) > 0)) return x.refuse(373) // the lease is over
   skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:231:12'))
-  state.lastOwned = x.wrote(373, state.term)
+  state.lastOwned = x.wrote(374, state.term)
   sendHeartbeat(x)
 }
 
 /** spec/ticket/election.mu */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(374, !isSite(x))) {
+  if (x.asked(375, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(375, isSilent(x))) {
+  } else if (x.asked(376, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(376, immediate && isGrantPending(x))) {
+  } else if (x.asked(377, isContradicted(x) && !state.granted && (state.leader ?? self) === self)) {
+    x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
+  } else if (x.asked(378, immediate && isGrantPending(x))) {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
     endWaits(x)
-    if (x.asked(377, state.confirmed)) {
+    if (x.asked(379, state.confirmed)) {
       commitTicket(x)
     } else {
       sendHeartbeat(x)
     }
-  } else if (x.asked(378, state.leader !== null || state.revoking)) {
+  } else if (x.asked(380, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(379, !mayOwn(x, self))) {
+  } else if (x.asked(381, !mayOwn(x, self))) {
     x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    if (x.asked(380, immediate)) {
+    if (x.asked(382, immediate)) {
       endWaits(x)
     } else {
-      state.forced = x.wrote(381, false)
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '193:18'), 'spec/ticket/election.mu:276:9'))
+      state.forced = x.wrote(383, false)
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '193:18'), 'spec/ticket/election.mu:278:9'))
     }
-    if (x.asked(382, state.phase !== 'Candidate')) {
+    if (x.asked(384, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
@@ -1621,28 +1623,28 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
 
 function onRetryTimeoutInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(383, int(2 * mine(x), '318:8') > size(members(x)))) {
+  if (x.asked(385, int(2 * mine(x), '318:8') > size(members(x)))) {
     win(x)
   } else {
     if (x.asked(
-      384,
+      386,
       int(2 * mine(x), '322:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
     )) {
-      state.committed = x.wrote(385, state.term)
+      state.committed = x.wrote(387, state.term)
     }
-    x.become(386, 'Follower')
-    state.votedFor = x.wrote(387, null)
+    x.become(388, 'Follower')
+    state.votedFor = x.wrote(389, null)
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '327:7', 0))
   }
 }
 
 function onRetryTimeoutInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(388, state.leader === self)) {
+  if (x.asked(390, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(389, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(391, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
-  } else if (x.asked(390, config.floating && state.committed < 0)) {
+  } else if (x.asked(392, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(retryTimeout, config.renewalFreq)
   } else {
@@ -1682,11 +1684,11 @@ function outwaitLongerLeases(x: TicketWork, longest: number): void {
     restartWait,
     delay(
       int(
-        int(x.left('spec/ticket/electorate.mu:97:25', restartWait) + longest, 'spec/ticket/electorate.mu:97:25') -
+        int(x.left('spec/ticket/electorate.mu:101:25', restartWait) + longest, 'spec/ticket/electorate.mu:101:25') -
           state.promisedFor,
-        'spec/ticket/electorate.mu:97:25',
+        'spec/ticket/electorate.mu:101:25',
       ),
-      'spec/ticket/electorate.mu:97:5',
+      'spec/ticket/electorate.mu:101:5',
     ),
   )
   state.promisedFor = x.wrote(3, longest)
@@ -2119,18 +2121,21 @@ function confirm(x: TicketWork): void {
   state.stepped = x.wrote(96, false)
   state.promisedFor = x.wrote(97, int(config.expire + config.acquireAfter, 'spec/ticket/lease.mu:161:20'))
   recordLeaseVersion(x)
-  state.forced = x.wrote(98, false)
+  if (x.asked(98, state.forced && state.granted)) {
+    x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
+  }
+  state.forced = x.wrote(99, false)
   markComplete(x)
   x.arm(renew, config.renewalFreq)
   beginRequest(x, 'OfUpdate')
   sendRequest(x, 'OfUpdate', others(x))
   x.cancel(inherited)
-  if (x.asked(99, !state.willing)) {
-    state.releasing = x.wrote(100, true)
+  if (x.asked(100, !state.willing)) {
+    state.releasing = x.wrote(101, true)
   }
-  if (x.asked(101, state.revoking || state.leaving || state.releasing)) {
+  if (x.asked(102, state.revoking || state.leaving || state.releasing)) {
     drain(x)
-  } else if (x.asked(102, has(state.armed, commit) || has(state.armed, stopping))) {
+  } else if (x.asked(103, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
@@ -2141,31 +2146,31 @@ function confirm(x: TicketWork): void {
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own the ticket, or may still be stopping
-  if (!x.asked(103, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  if (!x.asked(104, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // the ticket is being handed over
-  if (!x.asked(104, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
+  if (!x.asked(105, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
   // the lease may be over
   if (!x.asked(
-    105,
-    !state.stepped && (!timesLeaseFromHeartbeat(x) || x.left('spec/ticket/lease.mu:184:60', expires) > 0),
+    106,
+    !state.stepped && (!timesLeaseFromHeartbeat(x) || x.left('spec/ticket/lease.mu:185:60', expires) > 0),
   )) return
-  if (x.asked(106, !state.granted)) {
+  if (x.asked(107, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
-  state.unanswered = x.wrote(107, emptySet<NodeId>())
+  state.unanswered = x.wrote(108, emptySet<NodeId>())
   writeGrant(x, true)
 }
 
 /** Follows the owner for a whole lease, and stores the length of that promise. (spec/ticket/lease.mu) */
 function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): void {
   const { config, state } = x
-  if (x.asked(108, promiseCoversStop(x))) {
-    const length = int(Math.max(lease, config.expire) + stopTimeOf(x, owner), 'spec/ticket/lease.mu:223:20')
-    const coversEarlier = x.left('spec/ticket/lease.mu:224:27', expires) <= length &&
+  if (x.asked(109, promiseCoversStop(x))) {
+    const length = int(Math.max(lease, config.expire) + stopTimeOf(x, owner), 'spec/ticket/lease.mu:224:20')
+    const coversEarlier = x.left('spec/ticket/lease.mu:225:27', expires) <= length &&
       !has(state.armed, hold) &&
       !isBlank(x)
-    if (x.asked(109, length > state.promisedFor || coversEarlier)) {
-      state.promisedFor = x.wrote(110, length)
+    if (x.asked(110, length > state.promisedFor || coversEarlier)) {
+      state.promisedFor = x.wrote(111, length)
     }
   }
   follow(x, owner, theirs, lease, owner)
@@ -2178,21 +2183,21 @@ function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): v
  */
 function recallPromise(x: TicketWork): void {
   const { config } = x
-  if (!x.asked(111, promisee(x) !== null)) return // this member has forgotten nothing, or knows of no owner
+  if (!x.asked(112, promisee(x) !== null)) return // this member has forgotten nothing, or knows of no owner
   const owner = promisee(x)
   if (owner !== null) {
-    if (!x.asked(112, isBlank(x))) return // this member has forgotten nothing, or knows of no owner
-    if (!x.asked(113, termOwnedSinceStart(x, owner) !== null)) return // the owner's lease may be an earlier one
+    if (!x.asked(113, isBlank(x))) return // this member has forgotten nothing, or knows of no owner
+    if (!x.asked(114, termOwnedSinceStart(x, owner) !== null)) return // the owner's lease may be an earlier one
     const owned = termOwnedSinceStart(x, owner)
     if (owned !== null) {
-      if (!x.asked(114, !isOver(x, owned))) return // the owner's lease may be an earlier one
+      if (!x.asked(115, !isOver(x, owned))) return // the owner's lease may be an earlier one
       promise(
         x,
         owner,
         owned,
         Math.max(
           leaseOf(x, owner, config.expire),
-          int(x.left('spec/ticket/lease.mu:248:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:248:62'),
+          int(x.left('spec/ticket/lease.mu:249:62', restartWait) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:249:62'),
         ),
       )
       markComplete(x)
@@ -2203,7 +2208,7 @@ function recallPromise(x: TicketWork): void {
 /** spec/ticket/lease.mu */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(115, !has(state.armed, hold))) return // resources may still be active here
+  if (!x.asked(116, !has(state.armed, hold))) return // resources may still be active here
   x.send(
     Ack$({
       kind: 'Ack',
@@ -2221,21 +2226,21 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
 /** Sets the owner, and ends any election, request, lease and release in progress. */
 function resetForOwner(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
-  state.leader = x.wrote(116, owner)
-  state.votedFor = x.wrote(117, null)
-  state.asked = x.wrote(118, null)
-  state.acked = x.wrote(119, emptySet<NodeId>())
-  state.blanks = x.wrote(120, emptySet<NodeId>())
-  state.forced = x.wrote(121, false)
-  state.vacant = x.wrote(122, false)
-  state.retry = x.wrote(123, 0)
-  state.releasing = x.wrote(124, false)
-  state.consulting = x.wrote(125, false)
-  state.grantWaits = x.wrote(126, false)
-  state.former = x.wrote(127, null)
-  state.deferred = x.wrote(128, 0)
-  state.released = x.wrote(129, null)
-  state.pledged = x.wrote(130, 0)
+  state.leader = x.wrote(117, owner)
+  state.votedFor = x.wrote(118, null)
+  state.asked = x.wrote(119, null)
+  state.acked = x.wrote(120, emptySet<NodeId>())
+  state.blanks = x.wrote(121, emptySet<NodeId>())
+  state.forced = x.wrote(122, false)
+  state.vacant = x.wrote(123, false)
+  state.retry = x.wrote(124, 0)
+  state.releasing = x.wrote(125, false)
+  state.consulting = x.wrote(126, false)
+  state.grantWaits = x.wrote(127, false)
+  state.former = x.wrote(128, null)
+  state.deferred = x.wrote(129, 0)
+  state.released = x.wrote(130, null)
+  state.pledged = x.wrote(131, 0)
   x.cancel(announce)
   x.cancel(abstain)
   x.cancel(expires)
@@ -2254,19 +2259,19 @@ function resetForOwner(x: TicketWork, owner: NodeId | null): void {
  */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
-  if (!x.asked(131, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
+  if (!x.asked(132, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
   // the other sites go first
-  if (!x.asked(132, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
-  state.grantWaits = x.wrote(133, (state.grantWaits || why === 'Admin') && !mayStand(x, why))
-  if (x.asked(134, !mayStand(x, why))) {
-    if (x.asked(135, why === 'Admin')) {
+  if (!x.asked(133, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
+  state.grantWaits = x.wrote(134, (state.grantWaits || why === 'Admin') && !mayStand(x, why))
+  if (x.asked(135, !mayStand(x, why))) {
+    if (x.asked(136, why === 'Admin')) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
     x.arm(retryTimeout, config.timeout)
-  } else if (x.asked(136, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
-    if (!x.asked(137, why === 'Admin' || !state.consulting)) return // it has asked
-    state.reason = x.wrote(138, why)
-    state.consulting = x.wrote(139, true)
+  } else if (x.asked(137, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
+    if (!x.asked(138, why === 'Admin' || !state.consulting)) return // it has asked
+    state.reason = x.wrote(139, why)
+    state.consulting = x.wrote(140, true)
     x.emit(CheckEligibility$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
@@ -2279,23 +2284,23 @@ function elect(x: TicketWork, why: Reason): void {
  */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.consulting = x.wrote(140, false)
-  if (x.asked(141, state.committed >= state.term)) {
-    state.term = x.wrote(142, int(state.term + 1, 'spec/ticket/election.mu:60:36'))
+  state.consulting = x.wrote(141, false)
+  if (x.asked(142, state.committed >= state.term)) {
+    state.term = x.wrote(143, int(state.term + 1, 'spec/ticket/election.mu:60:36'))
   }
   state.term = x.wrote(
-    143,
+    144,
     Math.max(
       state.term,
       int(state.spent + 1, 'spec/ticket/election.mu:61:23'),
       int(state.lastOwned + 1, 'spec/ticket/election.mu:61:38'),
     ),
   )
-  x.become(144, 'Candidate')
-  state.leader = x.wrote(145, null)
-  state.votedFor = x.wrote(146, self)
-  state.votes = x.wrote(147, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(148, why)
+  x.become(145, 'Candidate')
+  state.leader = x.wrote(146, null)
+  state.votedFor = x.wrote(147, self)
+  state.votes = x.wrote(148, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(149, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(
@@ -2316,9 +2321,9 @@ function campaign(x: TicketWork, why: Reason): void {
  */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
-  state.term = x.wrote(149, Math.max(state.term, theirs))
-  if (x.asked(150, skipsContestedTerms(x))) {
-    state.committed = x.wrote(151, state.term)
+  state.term = x.wrote(150, Math.max(state.term, theirs))
+  if (x.asked(151, skipsContestedTerms(x))) {
+    state.committed = x.wrote(152, state.term)
   }
 }
 
@@ -2340,8 +2345,8 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
 /** spec/ticket/election.mu */
 function recordVote(x: TicketWork, choice: NodeId): void {
   const { state } = x
-  state.spent = x.wrote(152, state.term)
-  state.spentOn = x.wrote(153, choice)
+  state.spent = x.wrote(153, state.term)
+  state.spentOn = x.wrote(154, choice)
 }
 
 /**
@@ -2351,16 +2356,16 @@ function recordVote(x: TicketWork, choice: NodeId): void {
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, state } = x
   const newer = theirs > state.term
-  if (x.asked(154, newer)) {
-    state.term = x.wrote(155, theirs)
-    state.votedFor = x.wrote(156, null)
+  if (x.asked(155, newer)) {
+    state.term = x.wrote(156, theirs)
+    state.votedFor = x.wrote(157, null)
   }
-  state.votedFor = x.wrote(157, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
-  if (x.asked(158, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
+  state.votedFor = x.wrote(158, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(159, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
     recordVote(x, peer)
   }
-  if (x.asked(159, !has(state.armed, expires))) {
-    state.leader = x.wrote(160, null)
+  if (x.asked(160, !has(state.armed, expires))) {
+    state.leader = x.wrote(161, null)
     x.cancel(lost)
   }
   const own = ownOffer(x)
@@ -2376,11 +2381,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     peer,
   )
   // this member has no election of its own to postpone
-  if (!x.asked(161, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(162, !has(state.armed, expires))) return // the owner is reacquiring the ticket
-  x.become(163, 'Follower')
+  if (!x.asked(162, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(163, !has(state.armed, expires))) return // the owner is reacquiring the ticket
+  x.become(164, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(164, isSite(x))) {
+  if (x.asked(165, isSite(x))) {
     x.arm(retryTimeout, config.timeout)
   }
 }
@@ -2396,16 +2401,16 @@ function win(x: TicketWork): void {
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  if (x.asked(165, votesOncePerTerm(x))) {
+  if (x.asked(166, votesOncePerTerm(x))) {
     recordVote(x, self)
   }
-  x.become(166, 'Leader')
+  x.become(167, 'Leader')
   resetForOwner(x, self)
-  state.forced = x.wrote(167, vouched)
-  state.revoked = x.wrote(168, false)
-  state.committed = x.wrote(169, state.term)
-  state.lastOwned = x.wrote(170, state.term)
-  if (x.asked(171, !safe)) {
+  state.forced = x.wrote(168, vouched)
+  state.revoked = x.wrote(169, false)
+  state.committed = x.wrote(170, state.term)
+  state.lastOwned = x.wrote(171, state.term)
+  if (x.asked(172, !safe)) {
     x.arm(commit, delay(waits, 'spec/ticket/election.mu:251:19'))
   }
   x.arm(
@@ -2431,7 +2436,7 @@ function win(x: TicketWork): void {
 /** An operator asserts that no other site owns the ticket. (spec/ticket/election.mu) */
 function endWaits(x: TicketWork): void {
   const { state } = x
-  state.forced = x.wrote(172, discountsBlankMembers(x) && !(state.phase === 'Leader' && state.confirmed))
+  state.forced = x.wrote(173, discountsBlankMembers(x) && !(state.phase === 'Leader' && state.confirmed))
   x.cancel(commit)
   x.cancel(stopping)
 }
@@ -2439,10 +2444,10 @@ function endWaits(x: TicketWork): void {
 /** Begins to collect acknowledgements for a request. */
 function beginRequest(x: TicketWork, request: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(173, request)
-  state.acked = x.wrote(174, setOf<NodeId>([self]))
-  state.blanks = x.wrote(175, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(176, 0)
+  state.asked = x.wrote(174, request)
+  state.acked = x.wrote(175, setOf<NodeId>([self]))
+  state.blanks = x.wrote(176, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(177, 0)
   x.arm(retryTimeout, config.timeout)
 }
 
@@ -2480,18 +2485,18 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
 
 function retransmit(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(177, state.asked !== null)) return // no request is outstanding
+  if (!x.asked(178, state.asked !== null)) return // no request is outstanding
   const request = state.asked
   if (request !== null) {
-    if (x.asked(178, state.retry < config.retries)) {
-      state.retry = x.wrote(179, int(state.retry + 1, '374:16'))
+    if (x.asked(179, state.retry < config.retries)) {
+      state.retry = x.wrote(180, int(state.retry + 1, '374:16'))
       sendRequest(x, request, without(members(x), state.acked))
       x.arm(retryTimeout, config.timeout)
     } else {
-      state.asked = x.wrote(180, null)
-      if (x.asked(181, request === 'OfHeartbeat')) {
+      state.asked = x.wrote(181, null)
+      if (x.asked(182, request === 'OfHeartbeat')) {
         sendHeartbeat(x)
-      } else if (x.asked(182, request === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(183, request === 'OfRevoke' && state.revoking)) {
         x.arm(retryTimeout, config.timeout)
       }
     }
@@ -2778,6 +2783,17 @@ function lacksAnswers(x: TicketReading): boolean {
 }
 
 /**
+ * Whether a member of another registry answers this site, which has no confirmed state. Not even an operator overrides that.
+ * (spec/ticket/electorate.mu)
+ */
+function isContradicted(x: TicketReading): boolean {
+  const { state } = x
+  const it = state.electorate
+  if (it !== null) return it.contradicted && (isBlank(x) || it.basis === 'Doubtful')
+  return false
+}
+
+/**
  * A site that has only its own file does not know which majority a running lease has. It may ask only for a ticket that is new, as
  * far as it knows, and only because of an operator's grant or bid. (spec/ticket/electorate.mu)
  */
@@ -2802,7 +2818,7 @@ function mayStand(x: TicketReading, why: Reason): boolean {
       state.forced ||
       it.basis === 'OwnFile' && state.lastOwned < 0 && (why === 'Admin' || state.offer !== null)
   }
-  return unmatched('spec/ticket/electorate.mu:29:36')
+  return unmatched('spec/ticket/electorate.mu:33:36')
 }
 
 /**
@@ -2862,7 +2878,7 @@ function plausible(x: TicketReading, validFor: number, source: NodeId): number {
     if (it.hasOtherUnit) {
       return Math.min(
         validFor,
-        int(it.expire + int(2 * it.acquireAfter, 'spec/ticket/electorate.mu:59:85'), 'spec/ticket/electorate.mu:59:73'),
+        int(it.expire + int(2 * it.acquireAfter, 'spec/ticket/electorate.mu:63:85'), 'spec/ticket/electorate.mu:63:73'),
       )
     }
   }
@@ -2887,7 +2903,7 @@ function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
   const { state } = x
   return LeaseFacts$({
     promisee: promisee(x),
-    blank: isBlank(x),
+    blank: isBlank(x) && (has(state.armed, restartWait) || !lacksAnswers(x)),
     ownedTerm: isOwner ? state.term : null,
     version: state.phase === 'Leader' && state.confirmed || state.granted || has(state.armed, hold)
       ? state.leaseVersion
@@ -3093,13 +3109,13 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sitesOfTicket: readonly Site[] = [
-  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 89, column: 10, text: 'isBlank() and not armed(restartWait) and not lacksAnswers() and not isSilent()', reason: 'the member still waits, or need not' },
-  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 91, column: 5, text: 'complete := true', field: 'complete' },
-  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 96, column: 10, text: 'armed(restartWait) and longest > promisedFor', reason: 'the wait covers every lease' },
-  /* 3 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 98, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
-  /* 4 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 102, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
-  /* 5 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 102, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
-  /* 6 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 103, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
+  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 93, column: 10, text: 'isBlank() and not armed(restartWait) and not lacksAnswers() and not isSilent()', reason: 'the member still waits, or need not' },
+  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 95, column: 5, text: 'complete := true', field: 'complete' },
+  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 100, column: 10, text: 'armed(restartWait) and longest > promisedFor', reason: 'the wait covers every lease' },
+  /* 3 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 102, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
+  /* 4 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 106, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 5 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 106, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 6 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 107, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
   /* 7 */ { kind: 'assign', file, line: 260, column: 5, text: 'leader := None', field: 'leader' },
   /* 8 */ { kind: 'assign', file, line: 261, column: 5, text: 'term := 0', field: 'term' },
   /* 9 */ { kind: 'assign', file, line: 262, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
@@ -3191,299 +3207,301 @@ const sitesOfTicket: readonly Site[] = [
   /* 95 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 159, column: 5, text: 'deserters := {}', field: 'deserters' },
   /* 96 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 160, column: 5, text: 'stepped := false', field: 'stepped' },
   /* 97 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 161, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
-  /* 98 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 163, column: 5, text: 'forced := false', field: 'forced' },
-  /* 99 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 169, column: 8, text: 'not willing' },
-  /* 100 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 169, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 101 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 170, column: 8, text: 'revoking or leaving or releasing' },
-  /* 102 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 172, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 103 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 181, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
-  /* 104 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 183, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
-  /* 105 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 184, column: 10, text: 'not stepped and (not timesLeaseFromHeartbeat() or left(expires) > 0s)', reason: 'the lease may be over' },
-  /* 106 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 185, column: 8, text: 'not granted' },
-  /* 107 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 186, column: 5, text: 'unanswered := {}', field: 'unanswered' },
-  /* 108 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 222, column: 8, text: 'promiseCoversStop()' },
-  /* 109 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 225, column: 10, text: 'length > promisedFor or coversEarlier' },
-  /* 110 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 225, column: 50, text: 'promisedFor := length', field: 'promisedFor' },
-  /* 111 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 246, column: 10, text: 'promisee() is Some(owner) and isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
-  /* 112 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 246, column: 40, text: 'isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
-  /* 113 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 247, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
-  /* 114 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 247, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
-  /* 115 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 253, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 116 */ { kind: 'assign', file, line: 288, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 117 */ { kind: 'assign', file, line: 289, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 118 */ { kind: 'assign', file, line: 290, column: 5, text: 'asked := None', field: 'asked' },
-  /* 119 */ { kind: 'assign', file, line: 291, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 120 */ { kind: 'assign', file, line: 292, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 121 */ { kind: 'assign', file, line: 293, column: 5, text: 'forced := false', field: 'forced' },
-  /* 122 */ { kind: 'assign', file, line: 294, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 123 */ { kind: 'assign', file, line: 295, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 124 */ { kind: 'assign', file, line: 296, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 125 */ { kind: 'assign', file, line: 297, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 126 */ { kind: 'assign', file, line: 298, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 127 */ { kind: 'assign', file, line: 299, column: 5, text: 'former := None', field: 'former' },
-  /* 128 */ { kind: 'assign', file, line: 300, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 129 */ { kind: 'assign', file, line: 301, column: 5, text: 'released := None', field: 'released' },
-  /* 130 */ { kind: 'assign', file, line: 302, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
-  /* 131 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
-  /* 132 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 17, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 133 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 18, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and not mayStand(why)', field: 'grantWaits' },
-  /* 134 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 19, column: 8, text: 'not mayStand(why)' },
-  /* 135 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 20, column: 10, text: 'why == Admin' },
-  /* 136 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 22, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
-  /* 137 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 23, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 138 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 24, column: 7, text: 'reason := why', field: 'reason' },
-  /* 139 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 25, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 140 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 59, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 141 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 60, column: 8, text: 'committed >= term' },
-  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
-  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 62, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 5, text: 'leader := None', field: 'leader' },
-  /* 146 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 64, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 147 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 65, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 148 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 66, column: 5, text: 'reason := why', field: 'reason' },
-  /* 149 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 75, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 150 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 76, column: 8, text: 'skipsContestedTerms()' },
-  /* 151 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 76, column: 32, text: 'committed := term', field: 'committed' },
-  /* 152 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 114, column: 5, text: 'votedTerm := term', field: 'spent' },
-  /* 153 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 115, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
-  /* 154 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 121, column: 8, text: 'newer' },
-  /* 155 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 122, column: 7, text: 'term := theirs', field: 'term' },
-  /* 156 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 157 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 125, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 158 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 126, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
-  /* 159 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'not armed(expires)' },
-  /* 160 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 128, column: 7, text: 'leader := None', field: 'leader' },
-  /* 161 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 141, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
-  /* 162 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
-  /* 163 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 143, column: 5, text: 'become Follower', field: 'phase' },
-  /* 164 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 145, column: 8, text: 'isSite()' },
-  /* 165 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 244, column: 8, text: 'votesOncePerTerm()' },
-  /* 166 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 245, column: 5, text: 'become Leader', field: 'phase' },
-  /* 167 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 247, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 168 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 248, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 169 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 249, column: 5, text: 'committed := term', field: 'committed' },
-  /* 170 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 250, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 171 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 251, column: 8, text: 'not safe' },
-  /* 172 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 287, column: 5, text: 'forced := discountsBlankMembers() and not (phase == Leader and confirmed)', field: 'forced' },
-  /* 173 */ { kind: 'assign', file, line: 333, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 174 */ { kind: 'assign', file, line: 334, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 175 */ { kind: 'assign', file, line: 335, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 176 */ { kind: 'assign', file, line: 336, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 177 */ { kind: 'when', file, line: 372, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
-  /* 178 */ { kind: 'if', file, line: 373, column: 8, text: 'retry < config.retries' },
-  /* 179 */ { kind: 'assign', file, line: 374, column: 7, text: 'retry := retry + 1', field: 'retry' },
-  /* 180 */ { kind: 'assign', file, line: 378, column: 7, text: 'asked := None', field: 'asked' },
-  /* 181 */ { kind: 'if', file, line: 380, column: 10, text: 'request == OfHeartbeat' },
-  /* 182 */ { kind: 'if', file, line: 382, column: 17, text: 'request == OfRevoke and revoking' },
-  /* 183 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 70, column: 8, text: 'electorate == None' },
-  /* 184 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 70, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
-  /* 185 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 71, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
-  /* 186 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 75, column: 8, text: 'not mayOwn(self)' },
-  /* 187 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 75, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 188 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 76, column: 8, text: 'grantWaits and mayStand(Admin)' },
-  /* 189 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 77, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
-  /* 190 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 78, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
-  /* 191 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 79, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
-  /* 192 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 81, column: 15, text: 'asked == Some(OfHeartbeat)' },
-  /* 193 */ { kind: 'if', file, line: 235, column: 8, text: 'config.volatile or config.floating' },
-  /* 194 */ { kind: 'when', file, line: 236, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
-  /* 195 */ { kind: 'if', file, line: 237, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 196 */ { kind: 'assign', file, line: 237, column: 66, text: 'committed := term', field: 'committed' },
-  /* 197 */ { kind: 'if', file, line: 238, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
-  /* 198 */ { kind: 'assign', file, line: 238, column: 51, text: 'vacant := true', field: 'vacant' },
-  /* 199 */ { kind: 'assign', file, line: 239, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
-  /* 200 */ { kind: 'if', file, line: 240, column: 8, text: 'isBlank()' },
-  /* 201 */ { kind: 'if', file, line: 241, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 202 */ { kind: 'assign', file, line: 241, column: 50, text: 'active := true', field: 'active' },
-  /* 203 */ { kind: 'assign', file, line: 242, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
-  /* 204 */ { kind: 'if', file, line: 243, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 205 */ { kind: 'if', file, line: 244, column: 8, text: 'granted and not revokesOldGrant()' },
-  /* 206 */ { kind: 'if', file, line: 244, column: 68, text: 'active' },
-  /* 207 */ { kind: 'if', file, line: 246, column: 8, text: 'waitsAfterRevoke() and revoked' },
-  /* 208 */ { kind: 'if', file, line: 247, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 209 */ { kind: 'assign', file, line: 249, column: 7, text: 'become Follower', field: 'phase' },
-  /* 210 */ { kind: 'if', file, line: 250, column: 10, text: 'guardsPromisedTerm()' },
-  /* 211 */ { kind: 'assign', file, line: 250, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
-  /* 212 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 9, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
-  /* 213 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 10, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 214 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 11, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 215 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 12, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 216 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 13, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 217 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 14, column: 8, text: 'inUse or revoked' },
-  /* 218 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 14, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 219 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 15, column: 8, text: 'revoked' },
-  /* 220 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 16, column: 7, text: 'term := last', field: 'term' },
-  /* 221 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 7, text: 'committed := last', field: 'committed' },
-  /* 222 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 20, column: 5, text: 'active := true', field: 'active' },
-  /* 223 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 21, column: 8, text: 'principal' },
-  /* 224 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 22, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 225 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 7, text: 'granted := true', field: 'granted' },
-  /* 226 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 227 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
-  /* 228 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
-  /* 229 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
-  /* 230 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
-  /* 231 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 232 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 233 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 234 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
-  /* 235 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
-  /* 236 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 237 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
-  /* 238 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
-  /* 239 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
-  /* 240 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
-  /* 241 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 242 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
-  /* 243 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 244 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 245 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
-  /* 246 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
-  /* 247 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
-  /* 248 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
-  /* 249 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
-  /* 250 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
-  /* 251 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 252 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 70, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 253 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 72, column: 15, text: 'isSilent()' },
-  /* 254 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 255 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not isSite()' },
-  /* 256 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 25, text: 'owner != self' },
-  /* 257 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 78, column: 12, text: 'revoking' },
-  /* 258 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 92, column: 25, text: 'owner != self' },
-  /* 259 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 93, column: 15, text: 'mayRelease()' },
-  /* 260 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 111, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
-  /* 261 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 8, text: 'ours and command == ToRevoke' },
-  /* 262 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 58, text: 'ours and mayRelease()' },
-  /* 263 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 125, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 264 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 126, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
-  /* 265 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 29, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 266 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 31, column: 21, text: 'active := false', field: 'active' },
-  /* 267 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 36, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 268 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 36, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 269 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 41, column: 5, text: 'active := false', field: 'active' },
-  /* 270 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 46, column: 8, text: 'phase != Leader' },
-  /* 271 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 51, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 272 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 273 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 274 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'committed := term', field: 'committed' },
-  /* 275 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 55, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 276 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 58, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
-  /* 277 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 5, text: 'active := true', field: 'active' },
-  /* 278 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 60, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 279 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 7, text: 'granted := true', field: 'granted' },
-  /* 280 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 70, column: 5, text: 'active := true', field: 'active' },
-  /* 281 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 71, column: 8, text: 'keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent())' },
-  /* 282 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 72, column: 7, text: 'granted := true', field: 'granted' },
-  /* 283 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 73, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 284 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 76, column: 10, text: 'phase == Init or phase == Follower' },
-  /* 285 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 286 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
-  /* 287 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 288 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 289 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 290 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 291 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
-  /* 292 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
-  /* 293 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
-  /* 294 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
-  /* 295 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
-  /* 296 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 35, column: 8, text: 'promiseCoversStop() or config.acquireAfter == 0s' },
-  /* 297 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 79, column: 8, text: 'config.assisted' },
-  /* 298 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 86, column: 5, text: 'stepped := true', field: 'stepped' },
-  /* 299 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 100, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 300 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 103, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
-  /* 301 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 106, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
-  /* 302 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 108, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
-  /* 303 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 109, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 304 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 111, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 305 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 112, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
-  /* 306 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 112, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 307 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 113, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 308 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 114, column: 8, text: 'sites() subset acked' },
-  /* 309 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 115, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 310 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 116, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
-  /* 311 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 117, column: 10, text: 'not isSoleOwner()' },
-  /* 312 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 118, column: 12, text: 'armed(commit)' },
-  /* 313 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 119, column: 17, text: 'wereBoundTogether()' },
-  /* 314 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 122, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
-  /* 315 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 125, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 316 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 127, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 317 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 130, column: 8, text: 'members() subset acked' },
-  /* 318 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 131, column: 7, text: 'asked := None', field: 'asked' },
-  /* 319 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 201, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 320 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 202, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
-  /* 321 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 204, column: 8, text: 'isOver(theirs)' },
-  /* 322 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 205, column: 10, text: 'catchesUpOnTerm()' },
-  /* 323 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 206, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
-  /* 324 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 209, column: 10, text: 'phase == Leader and yieldsToMajority() and theirs > term and asked != Some(OfHeartbeat)' },
-  /* 325 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 212, column: 15, text: 'other and theirs < term' },
-  /* 326 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 231, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 327 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 232, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
-  /* 328 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 233, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 329 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 39, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 330 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 40, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 331 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 43, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 332 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 45, column: 12, text: 'reason == Admin' },
-  /* 333 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 47, column: 11, text: 'forced := false', field: 'forced' },
-  /* 334 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 49, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 335 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 51, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
-  /* 336 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 51, column: 81, text: 'leader := None', field: 'leader' },
-  /* 337 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 52, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 338 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 80, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 339 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 81, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
-  /* 340 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 85, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 341 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 90, column: 8, text: 'revoked and outdated' },
-  /* 342 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 97, column: 15, text: 'owned and not givenAway' },
-  /* 343 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 99, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
-  /* 344 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 101, column: 15, text: 'not armed(hold)' },
-  /* 345 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 149, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
-  /* 346 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
-  /* 347 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 151, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 348 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 154, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 349 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 155, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 350 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 156, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 351 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 157, column: 7, text: 'committed := term', field: 'committed' },
-  /* 352 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 158, column: 7, text: 'become Follower', field: 'phase' },
-  /* 353 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 160, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 354 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 171, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 355 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
-  /* 356 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 184, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
-  /* 357 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 187, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
-  /* 358 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 190, column: 23, text: 'one == self' },
-  /* 359 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 191, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
-  /* 360 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 196, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
-  /* 361 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 199, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 362 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 202, column: 18, text: 'result == YouOutdated' },
-  /* 363 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 203, column: 9, text: 'become Init', field: 'phase' },
-  /* 364 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 205, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 365 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 207, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 366 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 209, column: 12, text: 'granted' },
-  /* 367 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 213, column: 9, text: 'become Follower', field: 'phase' },
-  /* 368 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 214, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 369 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 224, column: 8, text: 'yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s' },
-  /* 370 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 225, column: 10, text: 'theirs > term' },
-  /* 371 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 228, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
-  /* 372 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 230, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 373 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 232, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 374 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 258, column: 8, text: 'not isSite()' },
-  /* 375 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 260, column: 15, text: 'isSilent()' },
-  /* 376 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 262, column: 15, text: 'immediate and isGrantPending()' },
-  /* 377 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 265, column: 10, text: 'confirmed' },
-  /* 378 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 266, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 379 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 268, column: 15, text: 'not mayOwn(self)' },
-  /* 380 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 272, column: 10, text: 'immediate' },
-  /* 381 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 275, column: 9, text: 'forced := false', field: 'forced' },
-  /* 382 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 278, column: 10, text: 'phase != Candidate' },
-  /* 383 */ { kind: 'if', file, line: 318, column: 8, text: '2 * mine() > size(members())' },
-  /* 384 */ { kind: 'if', file, line: 322, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
-  /* 385 */ { kind: 'assign', file, line: 323, column: 9, text: 'committed := term', field: 'committed' },
-  /* 386 */ { kind: 'assign', file, line: 325, column: 7, text: 'become Follower', field: 'phase' },
-  /* 387 */ { kind: 'assign', file, line: 326, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 388 */ { kind: 'if', file, line: 356, column: 8, text: 'leader == Some(self)' },
-  /* 389 */ { kind: 'if', file, line: 358, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 390 */ { kind: 'if', file, line: 361, column: 15, text: 'config.floating and committed < 0' },
+  /* 98 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 163, column: 8, text: 'forced and granted' },
+  /* 99 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 164, column: 5, text: 'forced := false', field: 'forced' },
+  /* 100 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 170, column: 8, text: 'not willing' },
+  /* 101 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 170, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 102 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 171, column: 8, text: 'revoking or leaving or releasing' },
+  /* 103 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 173, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 104 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 182, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
+  /* 105 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 184, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
+  /* 106 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 185, column: 10, text: 'not stepped and (not timesLeaseFromHeartbeat() or left(expires) > 0s)', reason: 'the lease may be over' },
+  /* 107 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 186, column: 8, text: 'not granted' },
+  /* 108 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 187, column: 5, text: 'unanswered := {}', field: 'unanswered' },
+  /* 109 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 223, column: 8, text: 'promiseCoversStop()' },
+  /* 110 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 226, column: 10, text: 'length > promisedFor or coversEarlier' },
+  /* 111 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 226, column: 50, text: 'promisedFor := length', field: 'promisedFor' },
+  /* 112 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 247, column: 10, text: 'promisee() is Some(owner) and isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
+  /* 113 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 247, column: 40, text: 'isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
+  /* 114 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 248, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
+  /* 115 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 248, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
+  /* 116 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 254, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 117 */ { kind: 'assign', file, line: 288, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 118 */ { kind: 'assign', file, line: 289, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 119 */ { kind: 'assign', file, line: 290, column: 5, text: 'asked := None', field: 'asked' },
+  /* 120 */ { kind: 'assign', file, line: 291, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 121 */ { kind: 'assign', file, line: 292, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 122 */ { kind: 'assign', file, line: 293, column: 5, text: 'forced := false', field: 'forced' },
+  /* 123 */ { kind: 'assign', file, line: 294, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 124 */ { kind: 'assign', file, line: 295, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 125 */ { kind: 'assign', file, line: 296, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 126 */ { kind: 'assign', file, line: 297, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 127 */ { kind: 'assign', file, line: 298, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 128 */ { kind: 'assign', file, line: 299, column: 5, text: 'former := None', field: 'former' },
+  /* 129 */ { kind: 'assign', file, line: 300, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 130 */ { kind: 'assign', file, line: 301, column: 5, text: 'released := None', field: 'released' },
+  /* 131 */ { kind: 'assign', file, line: 302, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
+  /* 132 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
+  /* 133 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 17, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 134 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 18, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and not mayStand(why)', field: 'grantWaits' },
+  /* 135 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 19, column: 8, text: 'not mayStand(why)' },
+  /* 136 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 20, column: 10, text: 'why == Admin' },
+  /* 137 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 22, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
+  /* 138 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 23, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 139 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 24, column: 7, text: 'reason := why', field: 'reason' },
+  /* 140 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 25, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 59, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 142 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 60, column: 8, text: 'committed >= term' },
+  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
+  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 62, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 146 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 5, text: 'leader := None', field: 'leader' },
+  /* 147 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 64, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 148 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 65, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 149 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 66, column: 5, text: 'reason := why', field: 'reason' },
+  /* 150 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 75, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 151 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 76, column: 8, text: 'skipsContestedTerms()' },
+  /* 152 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 76, column: 32, text: 'committed := term', field: 'committed' },
+  /* 153 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 114, column: 5, text: 'votedTerm := term', field: 'spent' },
+  /* 154 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 115, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
+  /* 155 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 121, column: 8, text: 'newer' },
+  /* 156 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 122, column: 7, text: 'term := theirs', field: 'term' },
+  /* 157 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 158 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 125, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 159 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 126, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
+  /* 160 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'not armed(expires)' },
+  /* 161 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 128, column: 7, text: 'leader := None', field: 'leader' },
+  /* 162 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 141, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
+  /* 163 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
+  /* 164 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 143, column: 5, text: 'become Follower', field: 'phase' },
+  /* 165 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 145, column: 8, text: 'isSite()' },
+  /* 166 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 244, column: 8, text: 'votesOncePerTerm()' },
+  /* 167 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 245, column: 5, text: 'become Leader', field: 'phase' },
+  /* 168 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 247, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 169 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 248, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 170 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 249, column: 5, text: 'committed := term', field: 'committed' },
+  /* 171 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 250, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 172 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 251, column: 8, text: 'not safe' },
+  /* 173 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 289, column: 5, text: 'forced := discountsBlankMembers() and not (phase == Leader and confirmed)', field: 'forced' },
+  /* 174 */ { kind: 'assign', file, line: 333, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 175 */ { kind: 'assign', file, line: 334, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 176 */ { kind: 'assign', file, line: 335, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 177 */ { kind: 'assign', file, line: 336, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 178 */ { kind: 'when', file, line: 372, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
+  /* 179 */ { kind: 'if', file, line: 373, column: 8, text: 'retry < config.retries' },
+  /* 180 */ { kind: 'assign', file, line: 374, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 181 */ { kind: 'assign', file, line: 378, column: 7, text: 'asked := None', field: 'asked' },
+  /* 182 */ { kind: 'if', file, line: 380, column: 10, text: 'request == OfHeartbeat' },
+  /* 183 */ { kind: 'if', file, line: 382, column: 17, text: 'request == OfRevoke and revoking' },
+  /* 184 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 74, column: 8, text: 'electorate == None' },
+  /* 185 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 74, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
+  /* 186 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 75, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
+  /* 187 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 79, column: 8, text: 'not mayOwn(self)' },
+  /* 188 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 79, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 189 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 80, column: 8, text: 'grantWaits and mayStand(Admin)' },
+  /* 190 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 81, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
+  /* 191 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 82, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
+  /* 192 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 83, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
+  /* 193 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 85, column: 15, text: 'asked == Some(OfHeartbeat)' },
+  /* 194 */ { kind: 'if', file, line: 235, column: 8, text: 'config.volatile or config.floating' },
+  /* 195 */ { kind: 'when', file, line: 236, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
+  /* 196 */ { kind: 'if', file, line: 237, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 197 */ { kind: 'assign', file, line: 237, column: 66, text: 'committed := term', field: 'committed' },
+  /* 198 */ { kind: 'if', file, line: 238, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
+  /* 199 */ { kind: 'assign', file, line: 238, column: 51, text: 'vacant := true', field: 'vacant' },
+  /* 200 */ { kind: 'assign', file, line: 239, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
+  /* 201 */ { kind: 'if', file, line: 240, column: 8, text: 'isBlank()' },
+  /* 202 */ { kind: 'if', file, line: 241, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 203 */ { kind: 'assign', file, line: 241, column: 50, text: 'active := true', field: 'active' },
+  /* 204 */ { kind: 'assign', file, line: 242, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
+  /* 205 */ { kind: 'if', file, line: 243, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 206 */ { kind: 'if', file, line: 244, column: 8, text: 'granted and not revokesOldGrant()' },
+  /* 207 */ { kind: 'if', file, line: 244, column: 68, text: 'active' },
+  /* 208 */ { kind: 'if', file, line: 246, column: 8, text: 'waitsAfterRevoke() and revoked' },
+  /* 209 */ { kind: 'if', file, line: 247, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 210 */ { kind: 'assign', file, line: 249, column: 7, text: 'become Follower', field: 'phase' },
+  /* 211 */ { kind: 'if', file, line: 250, column: 10, text: 'guardsPromisedTerm()' },
+  /* 212 */ { kind: 'assign', file, line: 250, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
+  /* 213 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 9, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
+  /* 214 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 10, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 215 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 11, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 216 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 12, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 217 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 13, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 218 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 14, column: 8, text: 'inUse or revoked' },
+  /* 219 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 14, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 220 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 15, column: 8, text: 'revoked' },
+  /* 221 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 16, column: 7, text: 'term := last', field: 'term' },
+  /* 222 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 7, text: 'committed := last', field: 'committed' },
+  /* 223 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 20, column: 5, text: 'active := true', field: 'active' },
+  /* 224 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 21, column: 8, text: 'principal' },
+  /* 225 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 22, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 226 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 7, text: 'granted := true', field: 'granted' },
+  /* 227 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 228 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
+  /* 229 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
+  /* 230 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
+  /* 231 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
+  /* 232 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 233 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 234 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 235 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
+  /* 236 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
+  /* 237 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 238 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
+  /* 239 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
+  /* 240 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
+  /* 241 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
+  /* 242 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 243 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
+  /* 244 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 245 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 246 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
+  /* 247 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
+  /* 248 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
+  /* 249 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
+  /* 250 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
+  /* 251 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
+  /* 252 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 253 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 70, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 254 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 72, column: 15, text: 'isSilent()' },
+  /* 255 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 256 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not isSite()' },
+  /* 257 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 25, text: 'owner != self' },
+  /* 258 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 78, column: 12, text: 'revoking' },
+  /* 259 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 92, column: 25, text: 'owner != self' },
+  /* 260 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 93, column: 15, text: 'mayRelease()' },
+  /* 261 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 111, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
+  /* 262 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 8, text: 'ours and command == ToRevoke' },
+  /* 263 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 58, text: 'ours and mayRelease()' },
+  /* 264 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 125, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 265 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 126, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
+  /* 266 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 29, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 267 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 31, column: 21, text: 'active := false', field: 'active' },
+  /* 268 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 36, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 269 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 36, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 270 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 41, column: 5, text: 'active := false', field: 'active' },
+  /* 271 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 46, column: 8, text: 'phase != Leader' },
+  /* 272 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 51, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 273 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 274 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 275 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'committed := term', field: 'committed' },
+  /* 276 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 55, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 277 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 58, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
+  /* 278 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 5, text: 'active := true', field: 'active' },
+  /* 279 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 60, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 280 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 7, text: 'granted := true', field: 'granted' },
+  /* 281 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 70, column: 5, text: 'active := true', field: 'active' },
+  /* 282 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 71, column: 8, text: 'keepsHandGrant() and leader ?? self == self and not (revoked or revoking or leaving or isSilent())' },
+  /* 283 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 72, column: 7, text: 'granted := true', field: 'granted' },
+  /* 284 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 73, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 285 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 76, column: 10, text: 'phase == Init or phase == Follower' },
+  /* 286 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 287 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
+  /* 288 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 289 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 290 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 291 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 292 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
+  /* 293 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
+  /* 294 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
+  /* 295 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
+  /* 296 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
+  /* 297 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 35, column: 8, text: 'promiseCoversStop() or config.acquireAfter == 0s' },
+  /* 298 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 79, column: 8, text: 'config.assisted' },
+  /* 299 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 86, column: 5, text: 'stepped := true', field: 'stepped' },
+  /* 300 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 100, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 301 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 103, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
+  /* 302 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 106, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
+  /* 303 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 108, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
+  /* 304 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 109, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 305 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 111, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 306 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 112, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
+  /* 307 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 112, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 308 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 113, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 309 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 114, column: 8, text: 'sites() subset acked' },
+  /* 310 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 115, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 311 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 116, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
+  /* 312 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 117, column: 10, text: 'not isSoleOwner()' },
+  /* 313 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 118, column: 12, text: 'armed(commit)' },
+  /* 314 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 119, column: 17, text: 'wereBoundTogether()' },
+  /* 315 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 122, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
+  /* 316 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 125, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 317 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 127, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 318 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 130, column: 8, text: 'members() subset acked' },
+  /* 319 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 131, column: 7, text: 'asked := None', field: 'asked' },
+  /* 320 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 202, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 321 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 203, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
+  /* 322 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 205, column: 8, text: 'isOver(theirs)' },
+  /* 323 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 206, column: 10, text: 'catchesUpOnTerm()' },
+  /* 324 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 207, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
+  /* 325 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 210, column: 10, text: 'phase == Leader and yieldsToMajority() and theirs > term and asked != Some(OfHeartbeat)' },
+  /* 326 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 213, column: 15, text: 'other and theirs < term' },
+  /* 327 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 232, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 328 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 233, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
+  /* 329 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 234, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 330 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 39, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 331 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 40, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 332 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 43, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 333 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 45, column: 12, text: 'reason == Admin' },
+  /* 334 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 47, column: 11, text: 'forced := false', field: 'forced' },
+  /* 335 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 49, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 336 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 51, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
+  /* 337 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 51, column: 81, text: 'leader := None', field: 'leader' },
+  /* 338 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 52, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 339 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 80, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 340 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 81, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
+  /* 341 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 85, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 342 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 90, column: 8, text: 'revoked and outdated' },
+  /* 343 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 97, column: 15, text: 'owned and not givenAway' },
+  /* 344 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 99, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
+  /* 345 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 101, column: 15, text: 'not armed(hold)' },
+  /* 346 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 149, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
+  /* 347 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
+  /* 348 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 151, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 349 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 154, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 350 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 155, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 351 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 156, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 352 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 157, column: 7, text: 'committed := term', field: 'committed' },
+  /* 353 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 158, column: 7, text: 'become Follower', field: 'phase' },
+  /* 354 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 160, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 355 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 171, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 356 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
+  /* 357 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 184, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
+  /* 358 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 187, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 359 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 190, column: 23, text: 'one == self' },
+  /* 360 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 191, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 361 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 196, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 362 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 199, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 363 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 202, column: 18, text: 'result == YouOutdated' },
+  /* 364 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 203, column: 9, text: 'become Init', field: 'phase' },
+  /* 365 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 205, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 366 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 207, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 367 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 209, column: 12, text: 'granted' },
+  /* 368 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 213, column: 9, text: 'become Follower', field: 'phase' },
+  /* 369 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 214, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 370 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 224, column: 8, text: 'yieldsToMajority() and confirmed and owner ?? self != self and validFor > 0s' },
+  /* 371 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 225, column: 10, text: 'theirs > term' },
+  /* 372 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 228, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 373 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 230, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 374 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 232, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 375 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 258, column: 8, text: 'not isSite()' },
+  /* 376 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 260, column: 15, text: 'isSilent()' },
+  /* 377 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 262, column: 15, text: 'isContradicted() and not granted and leader ?? self == self' },
+  /* 378 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 264, column: 15, text: 'immediate and isGrantPending()' },
+  /* 379 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 267, column: 10, text: 'confirmed' },
+  /* 380 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 268, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 381 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 270, column: 15, text: 'not mayOwn(self)' },
+  /* 382 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 274, column: 10, text: 'immediate' },
+  /* 383 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 277, column: 9, text: 'forced := false', field: 'forced' },
+  /* 384 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 280, column: 10, text: 'phase != Candidate' },
+  /* 385 */ { kind: 'if', file, line: 318, column: 8, text: '2 * mine() > size(members())' },
+  /* 386 */ { kind: 'if', file, line: 322, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
+  /* 387 */ { kind: 'assign', file, line: 323, column: 9, text: 'committed := term', field: 'committed' },
+  /* 388 */ { kind: 'assign', file, line: 325, column: 7, text: 'become Follower', field: 'phase' },
+  /* 389 */ { kind: 'assign', file, line: 326, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 390 */ { kind: 'if', file, line: 356, column: 8, text: 'leader == Some(self)' },
+  /* 391 */ { kind: 'if', file, line: 358, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 392 */ { kind: 'if', file, line: 361, column: 15, text: 'config.floating and committed < 0' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {

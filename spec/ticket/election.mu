@@ -259,6 +259,8 @@ part of Ticket {
       emit Answered(result: NoSite)
     } else if isSilent() {
       emit Declined(obstacle: NoQuorum)
+    } else if isContradicted() and not granted and leader ?? self == self {
+      emit MembersUnsettled
     } else if immediate and isGrantPending() {
       emit Answered(result: More)
       endWaits()

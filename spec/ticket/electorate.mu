@@ -24,6 +24,10 @@ part of Ticket {
   /// Whether this site has no state, and has not heard from a member that may know of an owner. Time does not end that.
   fn lacksAnswers(): bool = if electorate is Some(it) then isBlank() and it.unheard != {} else false
 
+  /// Whether a member of another registry answers this site, which has no confirmed state. Not even an operator overrides that.
+  fn isContradicted(): bool =
+    if electorate is Some(it) then it.contradicted and (isBlank() or it.basis == Doubtful) else false
+
   /// A site that has only its own file does not know which majority a running lease has. It may ask only for a ticket that is new, as
   /// far as it knows, and only because of an operator's grant or bid.
   fn mayStand(why: Reason): bool = match electorate {
@@ -112,7 +116,8 @@ part of Ticket {
     LeaseFacts(
       promisee: promisee(),
       promisedTerm: promisedTerm,
-      blank: isBlank(),
+      // A forgotten promise ends in time, even if the wait for other sites does not.
+      blank: isBlank() and (armed(restartWait) or not lacksAnswers()),
       ownedTerm: if isOwner then Some(term) else None,
       version: if phase == Leader and confirmed or granted or armed(hold) then Some(leaseVersion) else None
     )

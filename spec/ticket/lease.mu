@@ -160,6 +160,7 @@ part of Ticket {
     stepped := false
     promisedFor := config.expire + config.acquireAfter
     recordLeaseVersion()
+    if forced and granted { emit Answered(result: Success) }
     forced := false
     markComplete()
     arm renew

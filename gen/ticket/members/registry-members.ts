@@ -166,6 +166,7 @@ const Electorate$ = maker<Electorate>(
   'incarnation',
   'peers',
   'unheard',
+  'contradicted',
 )
 const KnownPeer$ = maker<KnownPeer>('incarnation', 'hasList', 'expire', 'acquireAfter', 'hasOtherUnit', 'ownedTerm')
 const Challenge$ = maker<Challenge>('incarnation', 'count')
@@ -210,8 +211,11 @@ export interface RegistryMembersState {
   /** The peers that answer, but make no statement: boothd, or an earlier release. */
   readonly unversioned: SortedSet<NodeId>
   readonly unanswered: SortedSet<NodeId>
-  /** The peers that have answered with `Unlisted`, and have made no statement since. */
+  /**
+   * The peers that have answered with `Unlisted`, and have made no statement since. The `objectors` have not missed a roll call.
+   */
   readonly unlistedBy: SortedSet<NodeId>
+  readonly objectors: SortedSet<NodeId>
   /** Within a step: the peers that wait for a statement, and those whose own is wanted. */
   readonly owed: SortedSet<NodeId>
   readonly polled: SortedSet<NodeId>
@@ -257,6 +261,7 @@ function fresh({ config }: RegistryMembersGiven): RegistryMembersState {
     unversioned: emptySet<NodeId>(),
     unanswered: emptySet<NodeId>(),
     unlistedBy: emptySet<NodeId>(),
+    objectors: emptySet<NodeId>(),
     owed: emptySet<NodeId>(),
     polled: emptySet<NodeId>(),
     isBusy: false,
@@ -285,6 +290,7 @@ function copy(state: RegistryMembersState): Open<RegistryMembersState> {
     unversioned: state.unversioned,
     unanswered: state.unanswered,
     unlistedBy: state.unlistedBy,
+    objectors: state.objectors,
     owed: state.owed,
     polled: state.polled,
     isBusy: state.isBusy,
@@ -318,18 +324,18 @@ function onMemberStarted(
   { settings: given2, incarnation, restored, wasInUse, sibling, isAdded }: MemberStarted,
 ): void {
   const { config, state } = x
-  state.settings = x.wrote(47, given2)
-  state.ownProcess = x.wrote(48, incarnation)
-  state.agreement = x.wrote(49, restored ?? state.agreement)
-  if (x.asked(50, config.storesInCluster)) {
-    state.inCluster = x.wrote(51, restored)
+  state.settings = x.wrote(48, given2)
+  state.ownProcess = x.wrote(49, incarnation)
+  state.agreement = x.wrote(50, restored ?? state.agreement)
+  if (x.asked(51, config.storesInCluster)) {
+    state.inCluster = x.wrote(52, restored)
   }
-  if (x.asked(52, wasInUse)) {
+  if (x.asked(53, wasInUse)) {
     found(x, firstVersion, state.settings.members)
   }
-  state.hasInherited = x.wrote(53, config.storesInCluster && state.agreement.version >= firstVersion)
+  state.hasInherited = x.wrote(54, config.storesInCluster && state.agreement.version >= firstVersion)
   if (sibling !== null) {
-    if (x.asked(54, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
+    if (x.asked(55, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
       adopt(x, tentativeVersion, sibling)
     }
     found(x, tentativeVersion, sibling)
@@ -339,25 +345,25 @@ function onMemberStarted(
 
 function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: SettingsReloaded): void {
   const { state } = x
-  if (x.asked(55, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
-    state.wasEdited = x.wrote(56, true)
+  if (x.asked(56, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
+    state.wasEdited = x.wrote(57, true)
   }
-  state.settings = x.wrote(57, given2)
-  state.mayPropose = x.wrote(58, true)
+  state.settings = x.wrote(58, given2)
+  state.mayPropose = x.wrote(59, true)
   review(x)
 }
 
 function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: AgreementStored): void {
   const { state } = x
-  state.inCluster = x.wrote(59, stored)
+  state.inCluster = x.wrote(60, stored)
   review(x)
 }
 
 function onCandidacyChanged(x: RegistryMembersWork, { principal }: CandidacyChanged): void {
   const { state } = x
-  if (!x.asked(60, principal !== state.actsForSite)) return x.refuse(60) // nothing has changed
-  state.actsForSite = x.wrote(61, principal)
-  state.polled = x.wrote(62, keysOf(state.contacts))
+  if (!x.asked(61, principal !== state.actsForSite)) return x.refuse(61) // nothing has changed
+  state.actsForSite = x.wrote(62, principal)
+  state.polled = x.wrote(63, keysOf(state.contacts))
   review(x)
 }
 
@@ -374,7 +380,7 @@ function onForceMembers(x: RegistryMembersWork): void {
   const isDue = agreesOnList(state.settings) &&
     (!same(state.agreement.members, state.settings.members) ||
       state.statements.values.some(it => !same(it.agreement.members, state.settings.members)))
-  if (x.asked(63, isDue && size(missing) === 0)) {
+  if (x.asked(64, isDue && size(missing) === 0)) {
     adopt(
       x,
       int(
@@ -398,23 +404,23 @@ function onForceMembers(x: RegistryMembersWork): void {
 function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
   const { state } = x
   learnList(x)
-  if (x.asked(64, isAgreed(x) && state.actsForSite)) {
+  if (x.asked(65, isAgreed(x) && state.actsForSite)) {
     takePartInBallot(x, facts)
   }
   publish(x, facts)
   // nothing has changed for the election
-  if (!x.asked(65, !same(state.published, electorateNow(x)))) return x.refuse(65)
-  state.published = x.wrote(66, electorateNow(x))
+  if (!x.asked(66, !same(state.published, electorateNow(x)))) return x.refuse(66)
+  state.published = x.wrote(67, electorateNow(x))
   x.emit(ElectorateChanged$({ kind: 'ElectorateChanged', electorate: electorateNow(x) }))
 }
 
 /** spec/ticket/members/sessions.mu */
 function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  if (x.asked(67, has(keysOf(state.contacts), peer))) {
-    state.owed = x.wrote(68, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(68, has(keysOf(state.contacts), peer))) {
+    state.owed = x.wrote(69, union(state.owed, setOf<NodeId>([peer])))
     askPeer(x, peer)
-  } else if (x.asked(69, isAgreed(x))) {
+  } else if (x.asked(70, isAgreed(x))) {
     x.send(Unlisted$({ kind: 'Unlisted' }), peer)
   }
 }
@@ -423,8 +429,10 @@ function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
 function onUnlisted(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
   // the sender is no member, or has listed this one since
-  if (!x.asked(70, has(without(keysOf(state.contacts), keysOf(state.statements)), peer))) return x.refuse(70)
-  state.unlistedBy = x.wrote(71, union(state.unlistedBy, setOf<NodeId>([peer])))
+  if (!x.asked(71, has(without(keysOf(state.contacts), keysOf(state.statements)), peer))) return x.refuse(71)
+  state.unlistedBy = x.wrote(72, union(state.unlistedBy, setOf<NodeId>([peer])))
+  state.objectors = x.wrote(73, union(state.objectors, setOf<NodeId>([peer])))
+  state.unanswered = x.wrote(74, without(state.unanswered, setOf<NodeId>([peer])))
   review(x)
 }
 
@@ -436,34 +444,34 @@ function onMemberStatement(
 ): void {
   const { self, state } = x
   // the sender is no other member
-  if (!x.asked(72, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(72)
-  state.echoes = x.wrote(73, put(state.echoes, peer, challenge))
+  if (!x.asked(75, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(75)
+  state.echoes = x.wrote(76, put(state.echoes, peer, challenge))
   const isKnown = get(state.processes, peer) === challenge.incarnation
   const isFresh: boolean = echo !== null
     ? same(echo, challengeTo(x, peer)) || isKnown && echo.incarnation === state.ownProcess
     : false
-  if (x.asked(74, !isFresh)) {
-    state.polled = x.wrote(75, union(state.polled, setOf<NodeId>([peer])))
+  if (x.asked(77, !isFresh)) {
+    state.polled = x.wrote(78, union(state.polled, setOf<NodeId>([peer])))
   } else if (x.asked(
-    76,
+    79,
     !isKnown ||
       statement.agreement.version >=
-        valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:57:61').agreement.version,
+        valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:60:61').agreement.version,
   )) {
-    if (x.asked(77, !isKnown)) {
+    if (x.asked(80, !isKnown)) {
       state.sessions = x.wrote(
-        78,
-        put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:58:42')),
+        81,
+        put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:61:42')),
       )
     }
-    state.unanswered = x.wrote(79, without(state.unanswered, setOf<NodeId>([peer])))
-    state.unlistedBy = x.wrote(80, without(state.unlistedBy, setOf<NodeId>([peer])))
-    state.processes = x.wrote(81, put(state.processes, peer, challenge.incarnation))
-    state.statements = x.wrote(82, put(state.statements, peer, statement))
-    state.unversioned = x.wrote(83, without(state.unversioned, setOf<NodeId>([peer])))
+    state.unanswered = x.wrote(82, without(state.unanswered, setOf<NodeId>([peer])))
+    state.unlistedBy = x.wrote(83, without(state.unlistedBy, setOf<NodeId>([peer])))
+    state.processes = x.wrote(84, put(state.processes, peer, challenge.incarnation))
+    state.statements = x.wrote(85, put(state.statements, peer, statement))
+    state.unversioned = x.wrote(86, without(state.unversioned, setOf<NodeId>([peer])))
   }
-  if (x.asked(84, asks)) {
-    state.owed = x.wrote(85, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(87, asks)) {
+    state.owed = x.wrote(88, union(state.owed, setOf<NodeId>([peer])))
   }
   review(x)
 }
@@ -476,8 +484,8 @@ function onMyIndex(x: RegistryMembersWork, { incarnation }: MyIndex, peer: NodeI
 /** spec/ticket/members/sessions.mu */
 function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(86, has(keysOf(state.contacts), peer))) return x.refuse(86) // the sender is no member
-  if (x.asked(87, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
+  if (!x.asked(89, has(keysOf(state.contacts), peer))) return x.refuse(89) // the sender is no member
+  if (x.asked(90, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
     found(x, firstVersion, state.settings.members)
     review(x)
   }
@@ -487,11 +495,12 @@ function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: N
 /** spec/ticket/members/sessions.mu */
 function onRestate(x: RegistryMembersWork): void {
   const { config, self, state } = x
-  state.polled = x.wrote(88, keysOf(state.contacts))
-  if (x.asked(89, config.callsRoll)) {
-    state.unanswered = x.wrote(90, without(keysOf(state.contacts), setOf<NodeId>([self])))
+  state.polled = x.wrote(91, keysOf(state.contacts))
+  state.objectors = x.wrote(92, without(state.objectors, state.unanswered))
+  if (x.asked(93, config.callsRoll)) {
+    state.unanswered = x.wrote(94, without(keysOf(state.contacts), setOf<NodeId>([self])))
   }
-  state.mayPropose = x.wrote(91, true)
+  state.mayPropose = x.wrote(95, true)
   review(x)
 }
 
@@ -575,7 +584,7 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
       if (x.asked(13, incarnation !== 0)) {
         if (x.asked(
           14,
-          valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:87:12') !== incarnation ||
+          valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:90:12') !== incarnation ||
             agreesOnList(state.settings) && !knownPeer(x, peer, it).hasList,
         )) {
           askPeer(x, peer)
@@ -619,7 +628,7 @@ function askPeer(x: RegistryMembersWork, peer: NodeId): void {
 function scheduleRepeat(x: RegistryMembersWork, busy: boolean): void {
   const { config, state } = x
   if (x.asked(24, busy !== state.isBusy || !has(state.armed, restate))) {
-    x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:121:7'))
+    x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:125:7'))
   }
   state.isBusy = x.wrote(25, busy)
 }
@@ -662,13 +671,14 @@ function forgetStrangers(x: RegistryMembersWork): void {
   state.unversioned = x.wrote(34, intersect(state.unversioned, keysOf(state.contacts)))
   state.unanswered = x.wrote(35, intersect(state.unanswered, keysOf(state.contacts)))
   state.unlistedBy = x.wrote(36, intersect(state.unlistedBy, keysOf(state.contacts)))
+  state.objectors = x.wrote(37, intersect(state.objectors, state.unlistedBy))
 }
 
 /** spec/ticket/members/ballots.mu */
 function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { state } = x
   state.agreement = x.wrote(
-    37,
+    38,
     alter(state.agreement, {
       promised: highest(
         concat(
@@ -680,7 +690,7 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   )
   const earlier = highest(new List<Ballot | null>(current(x, facts).values.map(it2 => it2.agreement.accepted)))
   propose(x, earlier !== null ? earlier.members : wantedStep(x, facts))
-  if (!x.asked(38, state.agreement.promised !== null)) return // no change is in progress
+  if (!x.asked(39, state.agreement.promised !== null)) return // no change is in progress
   const ballot = state.agreement.promised
   if (ballot !== null) {
     const isPrepared = isQuorum(
@@ -689,12 +699,12 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
     ) &&
       same((earlier ?? ballot).members, ballot.members)
     if (x.asked(
-      39,
+      40,
       (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts) && hasMajority(x, ballot, facts),
     )) {
-      state.agreement = x.wrote(40, alter(state.agreement, { accepted: ballot }))
+      state.agreement = x.wrote(41, alter(state.agreement, { accepted: ballot }))
     }
-    if (x.asked(41, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
+    if (x.asked(42, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
       adopt(x, int(state.agreement.version + 1, 'spec/ticket/members/ballots.mu:45:53'), ballot.members)
     }
   } else {}
@@ -703,18 +713,18 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
 /** spec/ticket/members/ballots.mu */
 function propose(x: RegistryMembersWork, next: SortedMap<NodeId, Seat> | null): void {
   const { state } = x
-  if (!x.asked(42, next !== null)) return // there is nothing to propose, or a ballot has just begun
+  if (!x.asked(43, next !== null)) return // there is nothing to propose, or a ballot has just begun
   if (next !== null) {
-    if (!x.asked(43, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
+    if (!x.asked(44, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
     const before2 = state.agreement.promised ?? Ballot$({ number: 0, members: emptyMap<NodeId, Seat>() })
-    if (!x.asked(44, !same(before2.members, next))) return // that list is being voted on
+    if (!x.asked(45, !same(before2.members, next))) return // that list is being voted on
     state.agreement = x.wrote(
-      45,
+      46,
       alter(state.agreement, {
         promised: Ballot$({ number: int(before2.number + 1, 'spec/ticket/members/ballots.mu:59:47'), members: next }),
       }),
     )
-    state.mayPropose = x.wrote(46, false)
+    state.mayPropose = x.wrote(47, false)
   } else {}
 }
 
@@ -778,6 +788,7 @@ function electorateNow(x: RegistryMembersReading): Electorate {
     incarnation: state.ownProcess,
     peers: mapValues(state.statements, (it2, n) => knownPeer(x, n, it2)),
     unheard: unheard(x),
+    contradicted: size(state.objectors) !== 0,
   })
 }
 
@@ -824,7 +835,7 @@ function basis(x: RegistryMembersReading): Basis {
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
-    incarnation: valueAt(state.processes, peer, '227:20'),
+    incarnation: valueAt(state.processes, peer, '228:20'),
     hasList: agreesOnList(it.settings)
       ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
       : same(it.settings.members, inForce(x).members),
@@ -954,87 +965,91 @@ const sites: readonly Site[] = [
   /* 8 */ { kind: 'if', file, line: 179, column: 8, text: 'addresses != contacts' },
   /* 9 */ { kind: 'assign', file, line: 182, column: 5, text: 'contacts := addresses', field: 'contacts' },
   /* 10 */ { kind: 'assign', file, line: 183, column: 5, text: 'unanswered := unanswered + added - { self }', field: 'unanswered' },
-  /* 11 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 83, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 12 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 85, column: 18, text: 'incarnation != 0' },
-  /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 86, column: 22, text: 'incarnation != 0' },
-  /* 14 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 87, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
-  /* 15 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 91, column: 22, text: 'not agreesOnList(it.settings)' },
-  /* 16 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 92, column: 15, text: 'peer in unversioned' },
-  /* 17 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 93, column: 14, text: 'peer in unanswered', reason: 'it is known to make no statement' },
-  /* 18 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 94, column: 9, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 98, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
-  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 99, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
-  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 100, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
-  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
-  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 108, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 24 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 120, column: 8, text: 'busy != isBusy or not armed(restate)' },
-  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 123, column: 5, text: 'isBusy := busy', field: 'isBusy' },
-  /* 26 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 129, column: 5, text: 'stated := Some(own)', field: 'stated' },
-  /* 27 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 130, column: 5, text: 'owed := {}', field: 'owed' },
-  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 131, column: 5, text: 'polled := {}', field: 'polled' },
-  /* 29 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 132, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
-  /* 30 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 141, column: 8, text: 'not asked subset told' },
-  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 145, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
-  /* 32 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 146, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
-  /* 33 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 147, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
-  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 148, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
-  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 149, column: 5, text: 'unanswered := unanswered & keys(contacts)', field: 'unanswered' },
-  /* 36 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 150, column: 5, text: 'unlistedBy := unlistedBy & keys(contacts)', field: 'unlistedBy' },
-  /* 37 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
-  /* 38 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
-  /* 39 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot, facts)' },
-  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
-  /* 41 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
-  /* 42 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 43 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 44 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
-  /* 45 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
-  /* 46 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
-  /* 47 */ { kind: 'assign', file, line: 79, column: 5, text: 'settings := given', field: 'settings' },
-  /* 48 */ { kind: 'assign', file, line: 80, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
-  /* 49 */ { kind: 'assign', file, line: 81, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
-  /* 50 */ { kind: 'if', file, line: 82, column: 8, text: 'config.storesInCluster' },
-  /* 51 */ { kind: 'assign', file, line: 82, column: 33, text: 'inCluster := restored', field: 'inCluster' },
-  /* 52 */ { kind: 'if', file, line: 83, column: 8, text: 'wasInUse' },
-  /* 53 */ { kind: 'assign', file, line: 84, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
-  /* 54 */ { kind: 'if', file, line: 86, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
-  /* 55 */ { kind: 'if', file, line: 94, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
-  /* 56 */ { kind: 'assign', file, line: 95, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
-  /* 57 */ { kind: 'assign', file, line: 97, column: 5, text: 'settings := given', field: 'settings' },
-  /* 58 */ { kind: 'assign', file, line: 98, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 59 */ { kind: 'assign', file, line: 102, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
-  /* 60 */ { kind: 'when', file, line: 106, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
-  /* 61 */ { kind: 'assign', file, line: 107, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
-  /* 62 */ { kind: 'assign', file, line: 108, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 63 */ { kind: 'if', file, line: 124, column: 8, text: 'isDue and missing == {}' },
-  /* 64 */ { kind: 'if', file, line: 153, column: 8, text: 'isAgreed() and actsForSite' },
-  /* 65 */ { kind: 'when', file, line: 155, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
-  /* 66 */ { kind: 'assign', file, line: 156, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
-  /* 67 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 35, column: 8, text: 'peer in keys(contacts)' },
-  /* 68 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 36, column: 7, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 69 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 38, column: 15, text: 'isAgreed()' },
-  /* 70 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 44, column: 10, text: 'peer in keys(contacts) - keys(statements)', reason: 'the sender is no member, or has listed this one since' },
-  /* 71 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 45, column: 5, text: 'unlistedBy := unlistedBy + { peer }', field: 'unlistedBy' },
-  /* 72 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 50, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
-  /* 73 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 51, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
-  /* 74 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 55, column: 8, text: 'not isFresh' },
-  /* 75 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 56, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 76 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
-  /* 77 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 58, column: 10, text: 'not isKnown' },
-  /* 78 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 58, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
-  /* 79 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 59, column: 7, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 80 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 60, column: 7, text: 'unlistedBy := unlistedBy - { peer }', field: 'unlistedBy' },
-  /* 81 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 61, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
-  /* 82 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 62, column: 7, text: 'statements[peer] := statement', field: 'statements' },
-  /* 83 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 63, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
-  /* 84 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 65, column: 8, text: 'asks' },
-  /* 85 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 65, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 86 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 72, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 87 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 74, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
-  /* 88 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 113, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 89 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 114, column: 8, text: 'config.callsRoll' },
-  /* 90 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 114, column: 27, text: 'unanswered := keys(contacts) - { self }', field: 'unanswered' },
-  /* 91 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 115, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 11 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 86, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 12 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 88, column: 18, text: 'incarnation != 0' },
+  /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 89, column: 22, text: 'incarnation != 0' },
+  /* 14 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 90, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
+  /* 15 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 94, column: 22, text: 'not agreesOnList(it.settings)' },
+  /* 16 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 95, column: 15, text: 'peer in unversioned' },
+  /* 17 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 96, column: 14, text: 'peer in unanswered', reason: 'it is known to make no statement' },
+  /* 18 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 97, column: 9, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 102, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
+  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 103, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
+  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 104, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 111, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 24 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 124, column: 8, text: 'busy != isBusy or not armed(restate)' },
+  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 127, column: 5, text: 'isBusy := busy', field: 'isBusy' },
+  /* 26 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 133, column: 5, text: 'stated := Some(own)', field: 'stated' },
+  /* 27 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 134, column: 5, text: 'owed := {}', field: 'owed' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 135, column: 5, text: 'polled := {}', field: 'polled' },
+  /* 29 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 136, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
+  /* 30 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 145, column: 8, text: 'not asked subset told' },
+  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 149, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
+  /* 32 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 150, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
+  /* 33 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 151, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
+  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 152, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
+  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 153, column: 5, text: 'unanswered := unanswered & keys(contacts)', field: 'unanswered' },
+  /* 36 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 154, column: 5, text: 'unlistedBy := unlistedBy & keys(contacts)', field: 'unlistedBy' },
+  /* 37 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 155, column: 5, text: 'objectors := objectors & unlistedBy', field: 'objectors' },
+  /* 38 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
+  /* 39 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
+  /* 40 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts) and hasMajority(ballot, facts)' },
+  /* 41 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
+  /* 42 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
+  /* 43 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 44 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 45 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
+  /* 46 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
+  /* 47 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
+  /* 48 */ { kind: 'assign', file, line: 79, column: 5, text: 'settings := given', field: 'settings' },
+  /* 49 */ { kind: 'assign', file, line: 80, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
+  /* 50 */ { kind: 'assign', file, line: 81, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
+  /* 51 */ { kind: 'if', file, line: 82, column: 8, text: 'config.storesInCluster' },
+  /* 52 */ { kind: 'assign', file, line: 82, column: 33, text: 'inCluster := restored', field: 'inCluster' },
+  /* 53 */ { kind: 'if', file, line: 83, column: 8, text: 'wasInUse' },
+  /* 54 */ { kind: 'assign', file, line: 84, column: 5, text: 'hasInherited := config.storesInCluster and agreement.version >= firstVersion', field: 'hasInherited' },
+  /* 55 */ { kind: 'if', file, line: 86, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
+  /* 56 */ { kind: 'if', file, line: 94, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
+  /* 57 */ { kind: 'assign', file, line: 95, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
+  /* 58 */ { kind: 'assign', file, line: 97, column: 5, text: 'settings := given', field: 'settings' },
+  /* 59 */ { kind: 'assign', file, line: 98, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 60 */ { kind: 'assign', file, line: 102, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
+  /* 61 */ { kind: 'when', file, line: 106, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
+  /* 62 */ { kind: 'assign', file, line: 107, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
+  /* 63 */ { kind: 'assign', file, line: 108, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 64 */ { kind: 'if', file, line: 124, column: 8, text: 'isDue and missing == {}' },
+  /* 65 */ { kind: 'if', file, line: 153, column: 8, text: 'isAgreed() and actsForSite' },
+  /* 66 */ { kind: 'when', file, line: 155, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
+  /* 67 */ { kind: 'assign', file, line: 156, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
+  /* 68 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 36, column: 8, text: 'peer in keys(contacts)' },
+  /* 69 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 37, column: 7, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 70 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 39, column: 15, text: 'isAgreed()' },
+  /* 71 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 45, column: 10, text: 'peer in keys(contacts) - keys(statements)', reason: 'the sender is no member, or has listed this one since' },
+  /* 72 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 5, text: 'unlistedBy := unlistedBy + { peer }', field: 'unlistedBy' },
+  /* 73 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 47, column: 5, text: 'objectors := objectors + { peer }', field: 'objectors' },
+  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 75 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 53, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
+  /* 76 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 54, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
+  /* 77 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 58, column: 8, text: 'not isFresh' },
+  /* 78 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 59, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 79 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 60, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
+  /* 80 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 61, column: 10, text: 'not isKnown' },
+  /* 81 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 61, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
+  /* 82 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 62, column: 7, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 83 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 63, column: 7, text: 'unlistedBy := unlistedBy - { peer }', field: 'unlistedBy' },
+  /* 84 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 64, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
+  /* 85 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 65, column: 7, text: 'statements[peer] := statement', field: 'statements' },
+  /* 86 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 66, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
+  /* 87 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 68, column: 8, text: 'asks' },
+  /* 88 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 68, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 89 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 75, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 90 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 77, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
+  /* 91 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 116, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 92 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 117, column: 5, text: 'objectors := objectors - unanswered', field: 'objectors' },
+  /* 93 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 118, column: 8, text: 'config.callsRoll' },
+  /* 94 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 118, column: 27, text: 'unanswered := keys(contacts) - { self }', field: 'unanswered' },
+  /* 95 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 119, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
 ]
 
 const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
@@ -1056,6 +1071,7 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
     { name: 'unversioned', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unanswered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unlistedBy', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'objectors', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'owed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'polled', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'isBusy', shape: { kind: 'bool' }, durable: false },

@@ -74,7 +74,7 @@ export type Basis = 'Shared' | 'OwnFile' | 'Doubtful'
 
 /**
  * Only `candidates` may obtain a lease. Any of the `sites` may have one. While this member is blank, it must take the `unheard` members
- * for those of a registry that has an owner.
+ * for those of a registry that has an owner. It is `contradicted` while one of them still answers with `Unlisted`.
  */
 export type Electorate = Rec & {
   readonly version: number
@@ -85,6 +85,7 @@ export type Electorate = Rec & {
   readonly incarnation: number
   readonly peers: SortedMap<NodeId, KnownPeer>
   readonly unheard: SortedSet<NodeId>
+  readonly contradicted: boolean
 }
 
 export type ElectorateChanged = Rec & { readonly kind: 'ElectorateChanged'; readonly electorate: Electorate }
@@ -189,6 +190,7 @@ export const ElectorateShape: RecordShape = {
     { name: 'incarnation', shape: { kind: 'int' } },
     { name: 'peers', shape: { kind: 'map', key: { kind: 'node' }, of: KnownPeerShape } },
     { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'contradicted', shape: { kind: 'bool' } },
   ],
 }
 

@@ -73,7 +73,7 @@ model PairFences {
   always unblocks: forall n in alive: n.Shooter.phase == Reported implies n.reason != Unfenced
   sometimes continues: exists n in alive: n.Shooter.phase == Reported and isInView(n.filters[""])
   sometimes doubts: exists n in alive: n.Shooter.phase == Reported and n.reason == Behind
-  expect holds, distinct 6_127
+  expect holds, distinct 6_258
 }
 
 stack Opening = Rings, ViewFilter

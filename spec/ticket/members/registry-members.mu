@@ -196,7 +196,8 @@ machine RegistryMembers {
       basis: basis(),
       incarnation: ownProcess,
       peers: { n: knownPeer(n, it) for n, it in statements },
-      unheard: unheard()
+      unheard: unheard(),
+      contradicted: objectors != {}
     )
   }
 

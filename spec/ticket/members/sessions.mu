@@ -20,8 +20,9 @@ part of RegistryMembers {
     /// The peers that answer, but make no statement: boothd, or an earlier release.
     unversioned: set<Node> = {}
     unanswered: set<Node> = {}
-    /// The peers that have answered with `Unlisted`, and have made no statement since.
+    /// The peers that have answered with `Unlisted`, and have made no statement since. The `objectors` have not missed a roll call.
     unlistedBy: set<Node> = {}
+    objectors: set<Node> = {}
     /// Within a step: the peers that wait for a statement, and those whose own is wanted.
     owed: set<Node> = {}
     polled: set<Node> = {}
@@ -43,6 +44,8 @@ part of RegistryMembers {
   on Unlisted from peer {
     when peer in keys(contacts) - keys(statements) else "the sender is no member, or has listed this one since"
     unlistedBy := unlistedBy + { peer }
+    objectors := objectors + { peer }
+    unanswered := unanswered - { peer }
     review()
   }
 
@@ -111,6 +114,7 @@ part of RegistryMembers {
 
   on restate {
     polled := keys(contacts)
+    objectors := objectors - unanswered
     if config.callsRoll { unanswered := keys(contacts) - { self } }
     mayPropose := true
     review()
@@ -148,5 +152,6 @@ part of RegistryMembers {
     unversioned := unversioned & keys(contacts)
     unanswered := unanswered & keys(contacts)
     unlistedBy := unlistedBy & keys(contacts)
+    objectors := objectors & unlistedBy
   }
 }

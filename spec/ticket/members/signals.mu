@@ -38,7 +38,7 @@ type KnownPeer = {
 /// Why a list is believed. `Shared`: other members have it too. `OwnFile` and `Doubtful`: it is only this member's file.
 type Basis = Shared | OwnFile | Doubtful
 /// Only `candidates` may obtain a lease. Any of the `sites` may have one. While this member is blank, it must take the `unheard` members
-/// for those of a registry that has an owner.
+/// for those of a registry that has an owner. It is `contradicted` while one of them still answers with `Unlisted`.
 type Electorate = {
   version: int,
   voters: set<Node>,
@@ -47,7 +47,8 @@ type Electorate = {
   basis: Basis,
   incarnation: int,
   peers: map<Node, KnownPeer>,
-  unheard: set<Node> = {}
+  unheard: set<Node> = {},
+  contradicted: bool = false
 }
 signal ElectorateChanged(electorate: Electorate)
 

@@ -147,7 +147,7 @@ model ConfigTwoSites {
   }
   monitors ConfigKept
   sometimes bothWays: forall n in nodes: n.written
-  expect holds, distinct 2_242
+  expect holds, distinct 2_228
 }
 
 /// The second site edits again while the operator forces.
@@ -160,7 +160,7 @@ model ConfigForced of ConfigTwoSites {
   }
   sometimes bothWays: true
   sometimes forced: 2.written and 2.made > 0 and 2.cib.discarded != {}
-  expect holds, distinct 99
+  expect holds, distinct 94
 }
 
 /// The sites may disagree about the owner, and the third has not opted in.
@@ -178,7 +178,7 @@ model ConfigDirection {
   }
   monitors ConfigKept
   sometimes follows: 2.written and 2.owner == Some(1)
-  expect holds, distinct 196
+  expect holds, distinct 281
 }
 
 /// A site that has missed an edit sends its older copy to one that has received it.

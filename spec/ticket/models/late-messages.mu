@@ -97,7 +97,7 @@ model LateAcrossRestart of LateAfterRelease {
   world { kills <= 0  reboots <= 1 }
   within ownerStays: 1.round > 0
   within unanswered: size(inFlight(MyIndex)) == 0
-  expect holds, distinct 757_596
+  expect holds, distinct 730_436
 }
 model LateAfterRevoke of LateAfterExpiry {
   world {

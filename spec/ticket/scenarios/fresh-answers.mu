@@ -2,11 +2,14 @@
 
 use totem/clock: ClockStepped
 use ticket/messages: Answered, GrantTicket, HandGrantFound, RevokeTicket, WriteTicket
-use ticket/members/signals: ForceMembers, MembersForced
+use ticket/members/signals: ForceMembers, MembersForced, MembersUnsettled
 use ticket/models/member-host: EditFile, rebuilt
 use ticket/models/member-storms: ThreeMembers, MemberStorm
 
-scenario "newcomers that hear of a registry found no other" on MemberStorm with { MemberHost { wipes: true } } {
+scenario "newcomers that hear of a registry found no other, until it has fallen silent and an operator vouches" on MemberStorm with {
+  MemberHost { wipes: true },
+  RegistryMembers { callsRoll: true }
+} {
   run EditFile(members: rebuilt) at 4
   run EditFile(members: rebuilt) at 5
   crash 4
@@ -16,6 +19,15 @@ scenario "newcomers that hear of a registry found no other" on MemberStorm with 
   run GrantTicket(immediate: false) at 4
   settle for 120s
   expect 1.granted and not 4.granted and 4.unlistedBy == { 1 }
+  run GrantTicket(immediate: true) at 4
+  expect emitted(MembersUnsettled) == [MembersUnsettled]
+  crash 1
+  crash 2
+  settle for 20s
+  expect not 4.granted
+  run GrantTicket(immediate: true) at 4
+  settle for 6s
+  expect 4.granted
 }
 
 scenario "with wait-for-all, newcomers that hear nothing wait until an operator vouches" on MemberStorm with {

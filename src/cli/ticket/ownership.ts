@@ -90,7 +90,7 @@ export const forceMembers: Action = {
 
 const resultMessages: Readonly<Record<string, string>> = {
   Success: 'done',
-  More: 'requested; the election has no result yet',
+  More: 'requested; the election has no result yet. muster status names the members that do not answer',
   Pending: 'pending: it is granted once no other site can own it (--immediate does not wait)',
   Revoking: 'not revoked yet: the revoke completes when its resources have stopped and a majority knows',
   OnStandby: 'not revoked: it is on standby, and its resources have not stopped yet. Repeat the command',

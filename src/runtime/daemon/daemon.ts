@@ -85,7 +85,10 @@ export async function startDaemon(
   const leave = (): void => void (phase === 'running' && shutDown())
 
   const daemon: Daemon = {
-    status: () => Object.assign({}, ...services.map(one => one.status && tryToReport(log, one.status))),
+    status: () => {
+      clockWatch.check()
+      return Object.assign({}, ...services.map(one => one.status && tryToReport(log, one.status)))
+    },
     metrics: () => services.map(one => (one.metrics && tryToReport(log, one.metrics)) ?? '').join(''),
     reload: () => (reloaded = reloaded.then(reloadServices, reloadServices)),
     stop: () => {
@@ -113,6 +116,7 @@ export async function startDaemon(
 
   function answer(request: Request, client: number): Json | Promise<Json> {
     if (phase === 'starting') return { error: 'the node is starting', code: 'starting', result: 'TryAgain' }
+    clockWatch.check()
     const handler = handlers[request.do]
     if (!handler) return unanswered(request)
     const answered = tryToReport(log, () => ({ json: handler(request as never, client) }))

@@ -92,7 +92,7 @@ function unsafeText(step: UnsafeStep, ticket: string, handOver: string, nameOf: 
     .with(
       { kind: 'NewMajority' },
       ({ added }) =>
-        `its new members (${names(added)}) would be a majority by themselves. First add only one of them, at all members`,
+        `its new members (${names(added)}) would be a majority by themselves. First add only one of them, at all members. If a majority is lost for good, restart with this file instead, and see muster ticket force-members`,
     )
     .with(
       { kind: 'SeveralAtOnce' },

@@ -151,6 +151,8 @@ export function serveTicket(
           ? { result: wasDue ? 'Forced' : 'Unchanged' }
           : { result: 'SitesMissing', cause: missing.items.map(nameOf).join(', ') },
       ),
+    HandGrantFound: () =>
+      log('cib', 'it was granted by hand. Unless this site gets a lease within expire, its resources stop', 'warning'),
     RevokeCompleted: () => answer({ result: 'Revoked' }),
     HandedOver: () => answer({ result: 'Released' }),
     SeveralOwners: ({ owners }: SeveralOwners) => ticketLog.severalOwners(owners.items),

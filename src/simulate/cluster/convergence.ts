@@ -96,7 +96,10 @@ export function watchConvergence(
 }
 
 function believesItOwns(machine: Machine): boolean {
-  const host = isRunning(machine, 'booth') ? machine.processes.get('booth')?.host : undefined
+  const process = isRunning(machine, 'booth') ? machine.processes.get('booth') : undefined
+  // A member that has just resumed looks at its clocks before it answers.
+  if (machine.stoodStill.suspended > 0) process?.daemon?.status()
+  const host = process?.host
   const view = host && viewOf(host)
   return view?.phase === 'Leader' && view.granted
 }

@@ -57,6 +57,10 @@ test('a member that keeps its old file can accept a step to members that it does
   expect((await play(keptTrial('second-registry', spec))).property).toBeUndefined()
 })
 
+test('a wiped site that waits for a site which is gone can still retire it', async () => {
+  expect((await play(keptTrial('wiped-beside-rebuilt', spec))).property).toBeUndefined()
+})
+
 test.each([
   ['step-without-majority', 'and hasMajority(ballot, facts)', ''],
   ['step-beside-promises', 'and not backsFormerOwner(facts)', ''],

@@ -161,6 +161,7 @@ const Electorate$ = maker<Electorate>(
   'incarnation',
   'peers',
   'unheard',
+  'contradicted',
 )
 const ElectorateChanged$ = maker<ElectorateChanged>('kind', 'electorate')
 
@@ -594,6 +595,7 @@ function publish(x: AnyListWork): void {
         without(state.listed.voters, setOf<NodeId>([self])).items.map(n => [n, peer] as const),
       ),
       unheard: emptySet<NodeId>(),
+      contradicted: false,
     }),
   }))
 }

@@ -64,7 +64,7 @@ export function membersStatus(view: TicketView, self: NodeId, unheard: readonly 
     })
   const voters = own.agreement.members
   const silent = unheard
-    .filter(id => voters.has(id) && !view.members.unlistedBy.has(id))
+    .filter(id => voters.has(id))
     .map(nameOf)
     .sort()
   const majority = view.manual || 2 * (voters.size - silent.length) > voters.size
@@ -96,17 +96,17 @@ function minorityText({ agreement: { members }, settings }: Statement, silent: n
 
 function foundingWarnings({ members, blank }: TicketView, nameOf: (id: NodeId) => string): string[] {
   const { unlistedBy, published } = members
-  const awaited = blank ? (published?.unheard.items ?? []).filter(id => !unlistedBy.has(id)).map(nameOf) : []
+  const awaited = blank && unlistedBy.size === 0 ? (published?.unheard.items ?? []).map(nameOf) : []
   return [
     ...unlistedBy.items.map(
       id =>
-        `${nameOf(id)} belongs to a registry that does not list this member. Add this member to booth.conf there, and reload`,
+        `${nameOf(id)} belongs to a registry that does not list this member. Give all its members the same booth.conf, and reload them`,
     ),
     ...(awaited.length === 0
       ? []
       : [
           `this site has no state, so it waits for an answer from ${awaited.sort().join(' and ')}. ` +
-            'If you have made sure that no site runs the service, use muster ticket grant --immediate',
+            'If you have made sure that no other site runs the service, use muster ticket grant --immediate',
         ]),
   ]
 }
