@@ -100,7 +100,7 @@ import {
  */
 
 const file = 'spec/totem/totempg.mu'
-const { delay, int, itemAt, round, sum, unmatched } = partialOps(file)
+const { delay, div, int, itemAt, round, sum, unmatched } = partialOps(file)
 
 /**
  * A sender's partly received message: its fragments, their total size, and the continuation number that the next packet must have.
@@ -143,6 +143,7 @@ export const PackedShape: RecordShape = {
 
 const Assembly$ = maker<Assembly>('parts', 'bytes', 'next', 'skipping')
 const Packet$ = maker<Body>('kind', 'pieces', 'goesOn', 'continues')
+const stallWarning$ = maker<Named>('kind')
 const deliveryStall$ = maker<Named>('kind')
 const Plain$ = maker<Body>('kind', 'payload')
 const Send$ = maker<Send>('kind', 'body', 'urgent')
@@ -237,6 +238,11 @@ type TotempgGiven = Given<TotempgConfig>
 type TotempgReading = Reading<TotempgConfig, TotempgState>
 type TotempgWork = Work<TotempgConfig, TotempgState>
 
+/**
+ * The last quarter of the limit is timed apart. A machine that was paused for longer thus still has time to empty its queue.
+ */
+const stallWarning: Named = stallWarning$({ kind: 'stallWarning' })
+
 const deliveryStall: Named = deliveryStall$({ kind: 'deliveryStall' })
 
 /** The state before `start`. */
@@ -280,6 +286,7 @@ function react(name: string): Reaction<TotempgWork> {
     .with('LookAhead', () => x => onLookAhead(x))
     .with('TakeDeliveries', () => (x, { body }) => onTakeDeliveries(x, body as TakeDeliveries))
     .with('Dequeued', () => (x, { body }) => onDequeued(x, body as Dequeued))
+    .with('stallWarning', () => x => onStallWarning(x))
     .with('deliveryStall', () => x => onDeliveryStall(x))
     .with('Delivered', () => (x, { body }) => onDelivered(x, body as Delivered))
     .with('Moved', () => (x, { body }) => onTransitionalInstalled(x, body as TransitionalInstalled))
@@ -331,8 +338,8 @@ function onTakeDeliveries(x: TotempgWork, { count, waited }: TakeDeliveries): vo
     size(state.undelivered) === 0
       ? 0
       : int(
-          state.undeliveredBytes - sum(taken.items.map(event => bytesOf(event)), 'spec/totem/delivery-queue.mu:63:77'),
-          'spec/totem/delivery-queue.mu:63:58',
+          state.undeliveredBytes - sum(taken.items.map(event => bytesOf(event)), 'spec/totem/delivery-queue.mu:65:77'),
+          'spec/totem/delivery-queue.mu:65:58',
         ),
   )
   let isDirect: boolean = !state.synchronising
@@ -352,25 +359,23 @@ function onTakeDeliveries(x: TotempgWork, { count, waited }: TakeDeliveries): vo
       }
     }
   }
-  if (x.asked(39, size(state.undelivered) === 0)) {
-    x.cancel(deliveryStall)
-  } else {
-    x.arm(
-      deliveryStall,
-      delay(
-        Math.min(
-          config.stallLimit,
-          Math.max(
-            0,
-            int(
-              int(config.stallLimit * 2, 'spec/totem/delivery-queue.mu:78:60') - waited,
-              'spec/totem/delivery-queue.mu:78:60',
-            ),
-          ),
-        ),
-        'spec/totem/delivery-queue.mu:78:7',
+  const untilWarning = int(
+    Math.min(
+      config.stallLimit,
+      int(
+        int(config.stallLimit * 2, 'spec/totem/delivery-queue.mu:77:47') - waited,
+        'spec/totem/delivery-queue.mu:77:47',
       ),
-    )
+    ) -
+      div(config.stallLimit, 4, 'spec/totem/delivery-queue.mu:77:81'),
+    'spec/totem/delivery-queue.mu:77:24',
+  )
+  if (x.asked(39, size(state.undelivered) === 0)) {
+    x.cancel(stallWarning)
+    x.cancel(deliveryStall)
+  } else if (x.asked(40, untilWarning > 0 || !has(state.armed, deliveryStall))) {
+    x.cancel(deliveryStall)
+    x.arm(stallWarning, delay(Math.max(0, untilWarning), 'spec/totem/delivery-queue.mu:83:7'))
   }
 }
 
@@ -389,13 +394,22 @@ function onDequeued(x: TotempgWork, { event }: Dequeued): void {
 }
 
 /** spec/totem/delivery-queue.mu */
+function onStallWarning(x: TotempgWork): void {
+  const { config } = x
+  x.arm(
+    deliveryStall,
+    delay(div(config.stallLimit, 4, 'spec/totem/delivery-queue.mu:40:25'), 'spec/totem/delivery-queue.mu:95:21'),
+  )
+}
+
+/** spec/totem/delivery-queue.mu */
 function onDeliveryStall(x: TotempgWork): void {
   x.emit(DeliveriesStalled$({ kind: 'DeliveriesStalled', full: false }))
 }
 
 function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   const { config } = x
-  if (x.asked(40, config.queues)) {
+  if (x.asked(41, config.queues)) {
     enqueue(x, MessageEvent$({ kind: 'MessageEvent', message: of2 }))
   } else {
     passMessage(x, of2)
@@ -404,7 +418,7 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
 
 function onTransitionalInstalled(x: TotempgWork, { ring, members }: TransitionalInstalled): void {
   const { config } = x
-  if (x.asked(41, config.queues)) {
+  if (x.asked(42, config.queues)) {
     enqueue(x, TransitionalEvent$({ kind: 'TransitionalEvent', ring, members }))
   } else {
     x.emit(Transitional$({ kind: 'Transitional', ring, members }))
@@ -414,7 +428,7 @@ function onTransitionalInstalled(x: TotempgWork, { ring, members }: Transitional
 /** The ring emits this after the last message of the old ring. */
 function onInstalled(x: TotempgWork, { ring, members }: Installed): void {
   const { config } = x
-  if (x.asked(42, config.queues)) {
+  if (x.asked(43, config.queues)) {
     enqueue(x, RegularEvent$({ kind: 'RegularEvent', ring, members }))
   } else {
     passRegular(x, ring, members)
@@ -423,8 +437,8 @@ function onInstalled(x: TotempgWork, { ring, members }: Installed): void {
 
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
-  state.synchronising = x.wrote(43, false)
-  state.last = x.wrote(44, null)
+  state.synchronising = x.wrote(44, false)
+  state.last = x.wrote(45, null)
 }
 
 /**
@@ -489,12 +503,21 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
 function enqueue(x: TotempgWork, event: RingEvent): void {
   const { config, state } = x
   if (x.asked(5, size(state.undelivered) === 0)) {
-    x.arm(deliveryStall, config.stallLimit)
+    x.arm(
+      stallWarning,
+      delay(
+        int(
+          config.stallLimit - div(config.stallLimit, 4, 'spec/totem/delivery-queue.mu:39:44'),
+          'spec/totem/delivery-queue.mu:39:24',
+        ),
+        'spec/totem/delivery-queue.mu:43:28',
+      ),
+    )
   }
   state.undelivered = x.wrote(6, append(state.undelivered, event))
   state.undeliveredBytes = x.wrote(
     7,
-    int(state.undeliveredBytes + bytesOf(event), 'spec/totem/delivery-queue.mu:43:25'),
+    int(state.undeliveredBytes + bytesOf(event), 'spec/totem/delivery-queue.mu:45:25'),
   )
   if (x.asked(8, state.undeliveredBytes > config.queueBytes)) {
     x.emit(DeliveriesStalled$({ kind: 'DeliveriesStalled', full: true }))
@@ -657,12 +680,12 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'while', file, line: 95, column: 15, text: 'at + most < size' },
   /* 3 */ { kind: 'assign', file, line: 96, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
   /* 4 */ { kind: 'assign', file, line: 103, column: 9, text: 'last := Some(end)', field: 'last' },
-  /* 5 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 41, column: 8, text: 'undelivered == []' },
-  /* 6 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 42, column: 5, text: 'undelivered := append(undelivered, event)', field: 'undelivered' },
-  /* 7 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 43, column: 5, text: 'undeliveredBytes := undeliveredBytes + bytesOf(event)', field: 'undeliveredBytes' },
-  /* 8 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 44, column: 8, text: 'undeliveredBytes > config.queueBytes' },
-  /* 9 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 45, column: 8, text: 'looksAhead' },
-  /* 10 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 54, column: 10, text: 'event is MessageEvent(message)', reason: 'it is a configuration' },
+  /* 5 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 43, column: 8, text: 'undelivered == []' },
+  /* 6 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 44, column: 5, text: 'undelivered := append(undelivered, event)', field: 'undelivered' },
+  /* 7 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 45, column: 5, text: 'undeliveredBytes := undeliveredBytes + bytesOf(event)', field: 'undeliveredBytes' },
+  /* 8 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 46, column: 8, text: 'undeliveredBytes > config.queueBytes' },
+  /* 9 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 47, column: 8, text: 'looksAhead' },
+  /* 10 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 56, column: 10, text: 'event is MessageEvent(message)', reason: 'it is a configuration' },
   /* 11 */ { kind: 'where', file, line: 146, column: 47, text: 'of.from in straggling and not synchronising' },
   /* 12 */ { kind: 'if', file, line: 147, column: 12, text: 'continues == 0 or goesOn == 0' },
   /* 13 */ { kind: 'assign', file, line: 147, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
@@ -684,19 +707,20 @@ const sites: readonly Site[] = [
   /* 29 */ { kind: 'when', file, line: 111, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
   /* 30 */ { kind: 'when', file, line: 111, column: 33, text: 'of.body == body(open)', reason: 'another one' },
   /* 31 */ { kind: 'assign', file, line: 112, column: 5, text: 'last := None', field: 'last' },
-  /* 32 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 49, column: 10, text: 'not looksAhead', reason: 'all payloads have been shown' },
-  /* 33 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 50, column: 5, text: 'looksAhead := true', field: 'looksAhead' },
-  /* 34 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 59, column: 10, text: 'undelivered != []', reason: 'the queue is empty' },
-  /* 35 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 60, column: 5, text: 'looksAhead := false', field: 'looksAhead' },
-  /* 36 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 62, column: 5, text: 'undelivered := drop(undelivered, count)', field: 'undelivered' },
-  /* 37 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 63, column: 5, text: 'undeliveredBytes := if undelivered == [] then 0 else undeliveredBytes - sum(bytesOf(event) for event in taken)', field: 'undeliveredBytes' },
-  /* 38 */ { kind: 'where', file: 'spec/totem/delivery-queue.mu', line: 68, column: 37, text: 'isDirect' },
-  /* 39 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 75, column: 8, text: 'undelivered == []' },
-  /* 40 */ { kind: 'if', file, line: 141, column: 8, text: 'config.queues' },
-  /* 41 */ { kind: 'if', file, line: 184, column: 8, text: 'config.queues' },
-  /* 42 */ { kind: 'if', file, line: 192, column: 8, text: 'config.queues' },
-  /* 43 */ { kind: 'assign', file, line: 203, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 44 */ { kind: 'assign', file, line: 204, column: 5, text: 'last := None', field: 'last' },
+  /* 32 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 51, column: 10, text: 'not looksAhead', reason: 'all payloads have been shown' },
+  /* 33 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 52, column: 5, text: 'looksAhead := true', field: 'looksAhead' },
+  /* 34 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 61, column: 10, text: 'undelivered != []', reason: 'the queue is empty' },
+  /* 35 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 62, column: 5, text: 'looksAhead := false', field: 'looksAhead' },
+  /* 36 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 64, column: 5, text: 'undelivered := drop(undelivered, count)', field: 'undelivered' },
+  /* 37 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 65, column: 5, text: 'undeliveredBytes := if undelivered == [] then 0 else undeliveredBytes - sum(bytesOf(event) for event in taken)', field: 'undeliveredBytes' },
+  /* 38 */ { kind: 'where', file: 'spec/totem/delivery-queue.mu', line: 70, column: 37, text: 'isDirect' },
+  /* 39 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 78, column: 8, text: 'undelivered == []' },
+  /* 40 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 81, column: 15, text: 'untilWarning > 0s or not armed(deliveryStall)' },
+  /* 41 */ { kind: 'if', file, line: 141, column: 8, text: 'config.queues' },
+  /* 42 */ { kind: 'if', file, line: 184, column: 8, text: 'config.queues' },
+  /* 43 */ { kind: 'if', file, line: 192, column: 8, text: 'config.queues' },
+  /* 44 */ { kind: 'assign', file, line: 203, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 45 */ { kind: 'assign', file, line: 204, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {
@@ -749,7 +773,10 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   config: settings.fields,
   phases: [],
   state: rules.state,
-  timers: [{ kind: 'record', name: 'deliveryStall', tag: true, fields: [] }],
+  timers: [
+    { kind: 'record', name: 'stallWarning', tag: true, fields: [] },
+    { kind: 'record', name: 'deliveryStall', tag: true, fields: [] },
+  ],
   receives: [],
   hears: [
     MulticastShape,

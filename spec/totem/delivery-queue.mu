@@ -35,10 +35,12 @@ part of Totempg {
     undeliveredBytes: int = 0
     looksAhead: bool = false
   }
-  timer deliveryStall = config.stallLimit
+  /// The last quarter of the limit is timed apart. A machine that was paused for longer thus still has time to empty its queue.
+  timer stallWarning = config.stallLimit - config.stallLimit div 4
+  timer deliveryStall = config.stallLimit div 4
 
   routine enqueue(event: RingEvent) {
-    if undelivered == [] { arm deliveryStall }
+    if undelivered == [] { arm stallWarning }
     undelivered := append(undelivered, event)
     undeliveredBytes := undeliveredBytes + bytesOf(event)
     if undeliveredBytes > config.queueBytes { emit DeliveriesStalled(full: true) }
@@ -72,10 +74,13 @@ part of Totempg {
         }
       }
     }
+    let untilWarning = min(config.stallLimit, config.stallLimit * 2 - waited) - config.stallLimit div 4
     if undelivered == [] {
+      cancel stallWarning
       cancel deliveryStall
-    } else {
-      arm deliveryStall for min(config.stallLimit, max(0s, config.stallLimit * 2 - waited))
+    } else if untilWarning > 0s or not armed(deliveryStall) {
+      cancel deliveryStall
+      arm stallWarning for max(0s, untilWarning)
     }
   }
 
@@ -87,5 +92,6 @@ part of Totempg {
     }
   }
 
+  on stallWarning { arm deliveryStall }
   on deliveryStall { emit DeliveriesStalled(full: false) }
 }

@@ -24,6 +24,6 @@ mutant UsesUnsavedNumbers of Evs on SlowDisks {
 
 /// A live ring hides a controller that stands still.
 mutant StallGoesUnnoticed of Totempg on StalledNode {
-  change `if undelivered == [] { arm deliveryStall }` to ``
+  change `if undelivered == [] { arm stallWarning }` to ``
   caught by toldOrHalted
 }

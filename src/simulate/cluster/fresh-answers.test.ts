@@ -143,3 +143,9 @@ test('a sick disk does not excuse a second instance that has another cause', asy
   ])
   expect(property).toBe('once')
 })
+
+test.each(['suspend', 'stall'])('a node that is paused during a plan does not halt, with the kind %s', async action => {
+  const trial = keptTrial('paused-during-plan', spec)
+  const faults = trial.faults.map(one => (one.kind === 'pause' ? { ...one, action } : one))
+  expect((await play(trial, faults)).property).toBeUndefined()
+})
