@@ -259,7 +259,7 @@ export const $hashes = {
   'totem/properties/logs.LogLaws': 'a48b014a8d7214ec459c625247fbc3712ee7811058b5c12baa593347c4f0577b',
   'totem/properties/wire.WireLaws': '62e5fcfe747d7a7c2e1c82b6b8c5c14fe2dd462c58b057a2fccf8986fb52a562',
   'totem/sync.Sync': 'be8346358b0e57f39c37a73712ad93353425e737b10c0ceb3921b0cabef5725d',
-  'totem/totempg.Totempg': 'b8492a4b52c321783fba3531dcfbf40724e9318e58fa0063645a9456cb26c3a0',
+  'totem/totempg.Totempg': 'effcb6cd0f0e2b7a5a4c78af19854117bd0c6a3d3cd729e1f847d2ef975b8158',
   'votequorum/models/bench.VoteBench': 'f512736c3e1a90c23a99aa0cf11ec16b4cffa6c7ed807c7dcbd50a3e8ebe05d7',
   'votequorum/models/conf-device.DeviceClient': 'f19d64b40a835166d8ee7b180c557eaff7245ec7ce8a5309a5773eb0adb908c4',
   'votequorum/models/conf-device.Arbiter': '8d720373a278d153215ce314af9bbb6a3f6b5846d43f072453c20796ce99813b',

@@ -239,7 +239,7 @@ type TotempgReading = Reading<TotempgConfig, TotempgState>
 type TotempgWork = Work<TotempgConfig, TotempgState>
 
 /**
- * The last quarter of the limit is timed apart. A machine that was paused for longer thus still has time to empty its queue.
+ * The second half of the limit is timed apart. A machine that was paused for longer thus still has time to empty its queue.
  */
 const stallWarning: Named = stallWarning$({ kind: 'stallWarning' })
 
@@ -367,7 +367,7 @@ function onTakeDeliveries(x: TotempgWork, { count, waited }: TakeDeliveries): vo
         'spec/totem/delivery-queue.mu:77:47',
       ),
     ) -
-      div(config.stallLimit, 4, 'spec/totem/delivery-queue.mu:77:81'),
+      div(config.stallLimit, 2, 'spec/totem/delivery-queue.mu:77:81'),
     'spec/totem/delivery-queue.mu:77:24',
   )
   if (x.asked(39, size(state.undelivered) === 0)) {
@@ -398,7 +398,7 @@ function onStallWarning(x: TotempgWork): void {
   const { config } = x
   x.arm(
     deliveryStall,
-    delay(div(config.stallLimit, 4, 'spec/totem/delivery-queue.mu:40:25'), 'spec/totem/delivery-queue.mu:95:21'),
+    delay(div(config.stallLimit, 2, 'spec/totem/delivery-queue.mu:40:25'), 'spec/totem/delivery-queue.mu:95:21'),
   )
 }
 
@@ -505,13 +505,7 @@ function enqueue(x: TotempgWork, event: RingEvent): void {
   if (x.asked(5, size(state.undelivered) === 0)) {
     x.arm(
       stallWarning,
-      delay(
-        int(
-          config.stallLimit - div(config.stallLimit, 4, 'spec/totem/delivery-queue.mu:39:44'),
-          'spec/totem/delivery-queue.mu:39:24',
-        ),
-        'spec/totem/delivery-queue.mu:43:28',
-      ),
+      delay(div(config.stallLimit, 2, 'spec/totem/delivery-queue.mu:39:24'), 'spec/totem/delivery-queue.mu:43:28'),
     )
   }
   state.undelivered = x.wrote(6, append(state.undelivered, event))

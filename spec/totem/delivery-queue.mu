@@ -35,9 +35,9 @@ part of Totempg {
     undeliveredBytes: int = 0
     looksAhead: bool = false
   }
-  /// The last quarter of the limit is timed apart. A machine that was paused for longer thus still has time to empty its queue.
-  timer stallWarning = config.stallLimit - config.stallLimit div 4
-  timer deliveryStall = config.stallLimit div 4
+  /// The second half of the limit is timed apart. A machine that was paused for longer thus still has time to empty its queue.
+  timer stallWarning = config.stallLimit div 2
+  timer deliveryStall = config.stallLimit div 2
 
   routine enqueue(event: RingEvent) {
     if undelivered == [] { arm stallWarning }
@@ -74,7 +74,7 @@ part of Totempg {
         }
       }
     }
-    let untilWarning = min(config.stallLimit, config.stallLimit * 2 - waited) - config.stallLimit div 4
+    let untilWarning = min(config.stallLimit, config.stallLimit * 2 - waited) - config.stallLimit div 2
     if undelivered == [] {
       cancel stallWarning
       cancel deliveryStall

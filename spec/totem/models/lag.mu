@@ -161,5 +161,5 @@ model StalledNode {
   within hops: not 2.halted and forall n in nodes: n.myHop <= 30 and n.highestRingSeq <= 13
   always toldOrHalted: 2.told == 2.members or 2.mayLag or 2.halted
   sometimes halts: 2.halted
-  expect holds, distinct 208_491
+  expect holds, distinct 212_851
 }
