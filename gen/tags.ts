@@ -2,7 +2,6 @@
 
 /** The serialised name of each message, signal, timer and variant that has two names, by its name in the spec. */
 export const tags = {
-  Acknowledged: 'ReplyTaken',
   AddSatellites: 'Lists',
   AgentExited: 'Ended',
   AmendNodes: 'Amend',

@@ -208,6 +208,8 @@ const WithoutQuorum$ = maker<Refusal>('kind')
 const OppositeMayBeActive$ = maker<Refusal>('kind', 'resource')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 
+export { highestRoleAfter, inferredRoleAt } from '../cluster/older-protocols/inferred-roles.ts'
+
 export function isActivation(job: Job): boolean {
   return among<string>(job.task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
 }

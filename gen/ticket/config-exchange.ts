@@ -51,7 +51,9 @@ import {
 const file = 'spec/ticket/config-exchange.mu'
 const { int } = partialOps(file)
 
-/** These three begin an exchange. Here and below, `owner` is the ticket's, as far as this member knows. */
+/**
+ * These two begin an exchange, and so does `Acknowledged`. Here and below, `owner` is the ticket's, as far as this member knows.
+ */
 export type PublishWanted = Rec & { readonly kind: 'PublishWanted'; readonly commanded: boolean }
 
 export type OfferArrived = Rec & {
@@ -61,13 +63,6 @@ export type OfferArrived = Rec & {
   readonly accepts: boolean
   readonly version: SortedMap<Author, number>
   readonly dryRun: boolean
-}
-
-export type ReplyArrived = Rec & {
-  readonly kind: 'ReplyArrived'
-  readonly verdict: Verdict
-  readonly version: SortedMap<Author, number>
-  readonly force: boolean
 }
 
 /**
@@ -97,7 +92,7 @@ export type Ending =
   | Rec & { readonly kind: 'Overtaken' }
 
 /**
- * After `PublishWanted`, `Proceed` means that the copy may be sent. After `ReplyArrived`, it means that it has to be published again.
+ * After `PublishWanted`, `Proceed` means that the copy may be sent. After `Acknowledged`, it means that it has to be published again.
  */
 export type ExchangeEnded = Rec & {
   readonly kind: 'ExchangeEnded'
@@ -140,17 +135,6 @@ export const OfferArrivedShape: RecordShape = {
     { name: 'accepts', shape: { kind: 'bool' } },
     { name: 'version', shape: { kind: 'map', key: AuthorShape, of: { kind: 'int' } } },
     { name: 'dryRun', shape: { kind: 'bool' } },
-  ],
-}
-
-export const ReplyArrivedShape: RecordShape = {
-  kind: 'record',
-  name: 'ReplyArrived',
-  tag: true,
-  fields: [
-    { name: 'verdict', shape: VerdictShape },
-    { name: 'version', shape: { kind: 'map', key: AuthorShape, of: { kind: 'int' } } },
-    { name: 'force', shape: { kind: 'bool' } },
   ],
 }
 
@@ -234,7 +218,6 @@ const Publishing$ = maker<ExchangeStep>('kind', 'commanded')
 const ReadCopy$ = maker<ReadCopy>('kind')
 const ReceivedOffer$ = maker<ReceivedOffer>('sender', 'accepts', 'version', 'dryRun', 'attempt', 'digest')
 const Acknowledging$ = maker<ExchangeStep>('kind')
-const Acknowledged$ = maker<Acknowledged>('kind', 'verdict', 'version', 'force')
 const Recall$ = maker<Recall>('kind', 'version', 'recorded')
 const Publish$ = maker<Publish>('kind', 'owner', 'commanded', 'local')
 const Comparing$ = maker<ExchangeStep>('kind', 'offer')
@@ -286,7 +269,7 @@ function react(name: string): Reaction<ConfigExchangeWork> {
     .with('start', () => () => {})
     .with('PublishWanted', () => (x, { body }) => onPublishWanted(x, body as PublishWanted))
     .with('OfferArrived', () => (x, { body }) => onOfferArrived(x, body as OfferArrived))
-    .with('ReplyArrived', () => (x, { body }) => onReplyArrived(x, body as ReplyArrived))
+    .with('Acknowledged', () => x => onAcknowledged(x))
     .with('CopyRead', () => (x, { body }) => onCopyRead(x, body as CopyRead))
     .with('Decided', () => (x, { body }) => onDecided(x, body as Decided))
     .with('CopyWritten', () => (x, { body }) => onCopyWritten(x, body as CopyWritten))
@@ -303,10 +286,9 @@ function onOfferArrived(x: ConfigExchangeWork, { sender, owner, accepts, version
   admit(x, ReceivedOffer$({ sender, accepts, version, dryRun, attempt: 1, digest: 0 }), owner)
 }
 
-function onReplyArrived(x: ConfigExchangeWork, { verdict, version, force }: ReplyArrived): void {
+function onAcknowledged(x: ConfigExchangeWork): void {
   const { state } = x
   state.step = x.wrote(3, Acknowledging$({ kind: 'Acknowledging' }))
-  x.emit(Acknowledged$({ kind: 'ReplyTaken', verdict, version, force }))
 }
 
 function onCopyRead(x: ConfigExchangeWork, { owner, record, recorded, local, offered }: CopyRead): void {
@@ -370,7 +352,7 @@ function onCopyWritten(x: ConfigExchangeWork, { done: done2, owner }: CopyWritte
       state.step = x.wrote(11, Storing$({ kind: 'Storing' }))
       x.emit(Stored$({ kind: 'Stored', version: offer.version, offered: offer.digest }))
     } else if (x.asked(12, offer.attempt < config.attempts)) {
-      admit(x, alter(offer, { attempt: int(offer.attempt + 1, '106:35') }), owner)
+      admit(x, alter(offer, { attempt: int(offer.attempt + 1, '102:35') }), owner)
     } else {
       end(x, Overtaken$({ kind: 'Overtaken' }), emptyMap<Author, number>())
     }
@@ -400,19 +382,19 @@ const settings: Settings<ConfigExchangeConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 67, column: 5, text: 'step := Admitting(offer)', field: 'step' },
-  /* 1 */ { kind: 'assign', file, line: 113, column: 5, text: 'step := Idle', field: 'step' },
-  /* 2 */ { kind: 'assign', file, line: 55, column: 5, text: 'step := Publishing(commanded)', field: 'step' },
-  /* 3 */ { kind: 'assign', file, line: 62, column: 5, text: 'step := Acknowledging', field: 'step' },
-  /* 4 */ { kind: 'assign', file, line: 76, column: 9, text: 'step := Comparing(offer with { digest: offered })', field: 'step' },
-  /* 5 */ { kind: 'where', file, line: 85, column: 30, text: 'verdict == Proceed' },
-  /* 6 */ { kind: 'assign', file, line: 86, column: 9, text: 'step := Comparing(offer)', field: 'step' },
-  /* 7 */ { kind: 'where', file, line: 91, column: 30, text: 'verdict == Proceed and not offer.dryRun' },
-  /* 8 */ { kind: 'assign', file, line: 92, column: 9, text: 'step := Writing(offer)', field: 'step' },
-  /* 9 */ { kind: 'when', file, line: 101, column: 10, text: 'step is Writing(offer)', reason: 'no write is in progress' },
-  /* 10 */ { kind: 'if', file, line: 102, column: 8, text: 'done' },
-  /* 11 */ { kind: 'assign', file, line: 103, column: 7, text: 'step := Storing', field: 'step' },
-  /* 12 */ { kind: 'if', file, line: 105, column: 15, text: 'offer.attempt < config.attempts' },
+  /* 0 */ { kind: 'assign', file, line: 63, column: 5, text: 'step := Admitting(offer)', field: 'step' },
+  /* 1 */ { kind: 'assign', file, line: 109, column: 5, text: 'step := Idle', field: 'step' },
+  /* 2 */ { kind: 'assign', file, line: 54, column: 5, text: 'step := Publishing(commanded)', field: 'step' },
+  /* 3 */ { kind: 'assign', file, line: 60, column: 21, text: 'step := Acknowledging', field: 'step' },
+  /* 4 */ { kind: 'assign', file, line: 72, column: 9, text: 'step := Comparing(offer with { digest: offered })', field: 'step' },
+  /* 5 */ { kind: 'where', file, line: 81, column: 30, text: 'verdict == Proceed' },
+  /* 6 */ { kind: 'assign', file, line: 82, column: 9, text: 'step := Comparing(offer)', field: 'step' },
+  /* 7 */ { kind: 'where', file, line: 87, column: 30, text: 'verdict == Proceed and not offer.dryRun' },
+  /* 8 */ { kind: 'assign', file, line: 88, column: 9, text: 'step := Writing(offer)', field: 'step' },
+  /* 9 */ { kind: 'when', file, line: 97, column: 10, text: 'step is Writing(offer)', reason: 'no write is in progress' },
+  /* 10 */ { kind: 'if', file, line: 98, column: 8, text: 'done' },
+  /* 11 */ { kind: 'assign', file, line: 99, column: 7, text: 'step := Storing', field: 'step' },
+  /* 12 */ { kind: 'if', file, line: 101, column: 15, text: 'offer.attempt < config.attempts' },
 ]
 
 const rules: Rules<ConfigExchangeConfig, ConfigExchangeState> = {
@@ -425,8 +407,8 @@ const rules: Rules<ConfigExchangeConfig, ConfigExchangeState> = {
 }
 
 export const ConfigExchange: Machine<ConfigExchangeConfig, ConfigExchangeState, {
-  hears: PublishWanted | OfferArrived | ReplyArrived | CopyRead | Decided | CopyWritten,
-  emits: Admit | ExchangeEnded | ReadCopy | Acknowledged | Recall | Publish | Compare | WriteCopy | Stored,
+  hears: PublishWanted | OfferArrived | Acknowledged | CopyRead | Decided | CopyWritten,
+  emits: Admit | ExchangeEnded | ReadCopy | Recall | Publish | Compare | WriteCopy | Stored,
   messages: never,
 }> = {
   kind: 'machine',
@@ -438,13 +420,12 @@ export const ConfigExchange: Machine<ConfigExchangeConfig, ConfigExchangeState, 
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [PublishWantedShape, OfferArrivedShape, ReplyArrivedShape, CopyReadShape, DecidedShape, CopyWrittenShape],
+  hears: [PublishWantedShape, OfferArrivedShape, AcknowledgedShape, CopyReadShape, DecidedShape, CopyWrittenShape],
   sends: [],
   emits: [
     AdmitShape,
     ExchangeEndedShape,
     ReadCopyShape,
-    AcknowledgedShape,
     RecallShape,
     PublishShape,
     CompareShape,

@@ -86,7 +86,7 @@ export type Stored = Rec & {
 
 /** A receiver's answer. `force`: the operator discards that site's edits. */
 export type Acknowledged = Rec & {
-  readonly kind: 'ReplyTaken'
+  readonly kind: 'Acknowledged'
   readonly verdict: Verdict
   readonly version: SortedMap<Author, number>
   readonly force: boolean
@@ -174,8 +174,7 @@ export const StoredShape: RecordShape = {
 
 export const AcknowledgedShape: RecordShape = {
   kind: 'record',
-  name: 'ReplyTaken',
-  source: 'Acknowledged',
+  name: 'Acknowledged',
   tag: true,
   fields: [
     { name: 'verdict', shape: VerdictShape },
@@ -257,7 +256,7 @@ function react(name: string): Reaction<ConfigReplicaWork> {
     .with('Admit', () => (x, { body }) => onAdmit(x, body as Admit))
     .with('Compare', () => (x, { body }) => onCompare(x, body as Compare))
     .with('Stored', () => (x, { body }) => onStored(x, body as Stored))
-    .with('ReplyTaken', () => (x, { body }) => onAcknowledged(x, body as Acknowledged))
+    .with('Acknowledged', () => (x, { body }) => onAcknowledged(x, body as Acknowledged))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -425,7 +424,3 @@ export const ConfigReplica: Machine<ConfigReplicaConfig, ConfigReplicaState, {
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),
 }
-
-// The serialised names, for programs that import them.
-export type ReplyTaken = Acknowledged
-export const ReplyTakenShape = AcknowledgedShape

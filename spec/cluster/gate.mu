@@ -24,7 +24,7 @@ use cluster/gate/roles: RoleTable, hasPendingAction, instanceIn, recordOf, roleI
 use cluster/gate/unproven: isAccountedFor
 use cluster/messages: Cluster
 use cluster/migration: migratable
-use cluster/older-protocols/inferred-roles: inferredRoleAt
+export use cluster/older-protocols/inferred-roles: highestRoleAfter, inferredRoleAt
 use cluster/outcomes: Job, historyOf, isActionEntry, isConfigured, jobFor, lastAction, nodeHistoryOf, showsFailure
 use cluster/peers: isOnline
 use cluster/rejoining: mustProbeFirst

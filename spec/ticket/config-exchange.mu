@@ -7,10 +7,9 @@
 use ticket/config-replication: Acknowledged, Admit, Compare, ConfigReplica, Decided, Digest, Publish, Recall, Stored,
   Verdict, Version
 
-/// These three begin an exchange. Here and below, `owner` is the ticket's, as far as this member knows.
+/// These two begin an exchange, and so does `Acknowledged`. Here and below, `owner` is the ticket's, as far as this member knows.
 signal PublishWanted(commanded: bool)
 signal OfferArrived(sender: Node, owner: Node?, accepts: bool, version: Version, dryRun: bool = false)
-signal ReplyArrived(verdict: Verdict, version: Version, force: bool)
 
 /// To the host. In the answer, `record` and `recorded` are the CIB's record of its copy. `offered` is the digest of the offer with this
 /// site's values, if there is an offer.
@@ -22,7 +21,7 @@ signal CopyWritten(done: bool, owner: Node?)
 
 /// `Overtaken`: the CIB has changed during each attempt.
 type Ending = Answer(verdict: Verdict) | Written | Overtaken
-/// After `PublishWanted`, `Proceed` means that the copy may be sent. After `ReplyArrived`, it means that it has to be published again.
+/// After `PublishWanted`, `Proceed` means that the copy may be sent. After `Acknowledged`, it means that it has to be published again.
 signal ExchangeEnded(ending: Ending, version: Version)
 
 type ReceivedOffer = {
@@ -58,10 +57,7 @@ machine ConfigExchange {
   on OfferArrived(sender, owner, accepts, version, dryRun) {
     admit(ReceivedOffer(sender, accepts, version, dryRun), owner)
   }
-  on ReplyArrived(verdict, version, force) {
-    step := Acknowledging
-    emit Acknowledged(verdict, version, force)
-  }
+  on Acknowledged { step := Acknowledging }
 
   routine admit(offer: ReceivedOffer, owner: Node?) {
     step := Admitting(offer)

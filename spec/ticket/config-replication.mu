@@ -37,7 +37,7 @@ signal Compare(version: Version, offered: Digest, local: Digest)
 /// The offer and its record are in the CIB, which had not changed since it was read for `Compare`.
 signal Stored(version: Version, offered: Digest)
 /// A receiver's answer. `force`: the operator discards that site's edits.
-signal Acknowledged as "ReplyTaken"(verdict: Verdict, version: Version, force: bool)
+signal Acknowledged(verdict: Verdict, version: Version, force: bool)
 /// The result of each signal above but `Recall`, with this site's version.
 signal Decided(verdict: Verdict, version: Version)
 

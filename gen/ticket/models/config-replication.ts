@@ -33,12 +33,17 @@ import {
   PublishWantedShape,
   type ReadCopy,
   ReadCopyShape,
-  type ReplyArrived,
-  ReplyArrivedShape,
   type WriteCopy,
   WriteCopyShape,
 } from '../../ticket/config-exchange.ts'
-import { type Author, AuthorShape, type Verdict, VerdictShape } from '../../ticket/config-replication.ts'
+import {
+  type Acknowledged,
+  AcknowledgedShape,
+  type Author,
+  AuthorShape,
+  type Verdict,
+  VerdictShape,
+} from '../../ticket/config-replication.ts'
 
 /**
  * Sites that edit and replicate the resources of one ticket, while the ticket moves and messages are late, lost or repeated.
@@ -74,17 +79,34 @@ export type Accepting = Rec & { readonly kind: 'Accepting'; readonly owner: Node
 
 export type Overwriting = Rec & { readonly kind: 'Overwriting'; readonly lost: SortedSet<number> }
 
-/** What the host holds for the exchange in progress. */
-export type Work_ =
-  | Rec & { readonly kind: 'Free' }
-  | Rec & { readonly kind: 'Publishes' }
+/**
+ * What the host holds for the exchange in progress. It needs the first three and the last, and the library keeps the others.
+ */
+export type Step =
+  | Rec & { readonly kind: 'Ready' }
+  | Rec & { readonly kind: 'Publishing' }
   | Rec & {
-    readonly kind: 'Receives'
+    readonly kind: 'Admitting'
     readonly sender: NodeId
     readonly version: SortedMap<Author, number>
     readonly copy: Copy
   }
-  | Rec & { readonly kind: 'TakesReply'; readonly edits: SortedSet<number> }
+  | Rec & {
+    readonly kind: 'Comparing'
+    readonly sender: NodeId
+    readonly version: SortedMap<Author, number>
+    readonly copy: Copy
+  }
+  | Rec & {
+    readonly kind: 'Writing'
+    readonly sender: NodeId
+    readonly version: SortedMap<Author, number>
+    readonly copy: Copy
+    readonly read: SortedSet<number>
+  }
+  | Rec & { readonly kind: 'Committed'; readonly sender: NodeId }
+  | Rec & { readonly kind: 'Storing'; readonly sender: NodeId }
+  | Rec & { readonly kind: 'Acknowledging'; readonly edits: SortedSet<number> }
 
 export const CopyShape: RecordShape = {
   kind: 'record',
@@ -157,31 +179,50 @@ export const OverwritingShape: RecordShape = {
   fields: [{ name: 'lost', shape: { kind: 'set', of: { kind: 'int' } } }],
 }
 
-export const WorkShape: EnumShape = {
+export const StepShape: EnumShape = {
   kind: 'enum',
-  name: 'Work',
+  name: 'Step',
   cases: [
-    { name: 'Free', fields: [] },
-    { name: 'Publishes', fields: [] },
+    { name: 'Ready', fields: [] },
+    { name: 'Publishing', fields: [] },
     {
-      name: 'Receives',
+      name: 'Admitting',
       fields: [
         { name: 'sender', shape: { kind: 'node' } },
         { name: 'version', shape: { kind: 'map', key: AuthorShape, of: { kind: 'int' } } },
         { name: 'copy', shape: CopyShape },
       ],
     },
-    { name: 'TakesReply', fields: [{ name: 'edits', shape: { kind: 'set', of: { kind: 'int' } } }] },
+    {
+      name: 'Comparing',
+      fields: [
+        { name: 'sender', shape: { kind: 'node' } },
+        { name: 'version', shape: { kind: 'map', key: AuthorShape, of: { kind: 'int' } } },
+        { name: 'copy', shape: CopyShape },
+      ],
+    },
+    {
+      name: 'Writing',
+      fields: [
+        { name: 'sender', shape: { kind: 'node' } },
+        { name: 'version', shape: { kind: 'map', key: AuthorShape, of: { kind: 'int' } } },
+        { name: 'copy', shape: CopyShape },
+        { name: 'read', shape: { kind: 'set', of: { kind: 'int' } } },
+      ],
+    },
+    { name: 'Committed', fields: [{ name: 'sender', shape: { kind: 'node' } }] },
+    { name: 'Storing', fields: [{ name: 'sender', shape: { kind: 'node' } }] },
+    { name: 'Acknowledging', fields: [{ name: 'edits', shape: { kind: 'set', of: { kind: 'int' } } }] },
   ],
 }
 
 const write$ = maker<Named>('kind')
 const Copy$ = maker<Copy>('edits', 'discarded')
-const Free$ = maker<Work_>('kind')
-const Receives$ = maker<Work_>('kind', 'sender', 'version', 'copy')
+const Ready$ = maker<Step>('kind')
+const Admitting$ = maker<Step>('kind', 'sender', 'version', 'copy')
 const OfferArrived$ = maker<OfferArrived>('kind', 'sender', 'owner', 'accepts', 'version', 'dryRun')
-const TakesReply$ = maker<Work_>('kind', 'edits')
-const ReplyArrived$ = maker<ReplyArrived>('kind', 'verdict', 'version', 'force')
+const Acknowledging$ = maker<Step>('kind', 'edits')
+const Acknowledged$ = maker<Acknowledged>('kind', 'verdict', 'version', 'force')
 const CopyRead$ = maker<CopyRead>('kind', 'owner', 'record', 'recorded', 'local', 'offered')
 const Accepting$ = maker<Accepting>('kind', 'owner', 'accepts')
 const Overwriting$ = maker<Overwriting>('kind', 'lost')
@@ -191,7 +232,7 @@ const Offer$ = maker<Offer>('kind', 'version', 'copy')
 const Answer$ = maker<Ending>('kind', 'verdict')
 const Reply$ = maker<Reply>('kind', 'verdict', 'version', 'edits')
 const Overtaken$ = maker<Ending>('kind')
-const Publishes$ = maker<Work_>('kind')
+const Publishing$ = maker<Step>('kind')
 const PublishWanted$ = maker<PublishWanted>('kind', 'commanded')
 
 export interface ReplicatingSiteConfig {
@@ -207,7 +248,7 @@ export interface ReplicatingSiteState {
   readonly written: boolean
   readonly owner: NodeId | null
   readonly forcing: boolean
-  readonly work: Work_
+  readonly step: Step
   /** The edits that the CIB had when it was read, or `None` once the write has taken effect. */
   readonly read: SortedSet<number> | null
   readonly armed: SortedSet<Named>
@@ -229,7 +270,7 @@ function freshOfReplicatingSite(): ReplicatingSiteState {
     written: false,
     owner: null,
     forcing: false,
-    work: Free$({ kind: 'Free' }),
+    step: Ready$({ kind: 'Ready' }),
     read: null,
     armed: emptySet(),
   }
@@ -245,7 +286,7 @@ function copyOfReplicatingSite(state: ReplicatingSiteState): Open<ReplicatingSit
     written: state.written,
     owner: state.owner,
     forcing: state.forcing,
-    work: state.work,
+    step: state.step,
     read: state.read,
     armed: state.armed,
   }
@@ -281,20 +322,20 @@ function onEdit(x: ReplicatingSiteWork): void {
       edits: union(state.cib.edits, setOf<number>([(self === 1 ? 1 : self === 2 ? 4 : 16) * (state.made + 1)])),
     }),
   )
-  state.made = x.wrote(4, within(state.made + 1, 0, 2, '52:5'))
+  state.made = x.wrote(4, within(state.made + 1, 0, 2, '60:5'))
 }
 
 function onReplicate(x: ReplicatingSiteWork, { force }: Replicate): void {
   const { state } = x
-  if (!x.asked(5, same(state.work, Free$({ kind: 'Free' })))) return x.refuse(5) // one exchange at a time
+  if (!x.asked(5, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(5) // one exchange at a time
   state.forcing = x.wrote(6, force)
   publish(x)
 }
 
 function onOffer(x: ReplicatingSiteWork, { version, copy }: Offer, sender: NodeId): void {
   const { config, state } = x
-  if (!x.asked(7, same(state.work, Free$({ kind: 'Free' })))) return x.refuse(7) // one exchange at a time
-  state.work = x.wrote(8, Receives$({ kind: 'Receives', sender, version, copy }))
+  if (!x.asked(7, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(7) // one exchange at a time
+  state.step = x.wrote(8, Admitting$({ kind: 'Admitting', sender, version, copy }))
   x.emit(OfferArrived$({
     kind: 'OfferArrived',
     sender,
@@ -307,20 +348,20 @@ function onOffer(x: ReplicatingSiteWork, { version, copy }: Offer, sender: NodeI
 
 function onReply(x: ReplicatingSiteWork, { verdict, version, edits }: Reply, receiver: NodeId): void {
   const { state } = x
-  if (!x.asked(9, same(state.work, Free$({ kind: 'Free' })))) return x.refuse(9) // one exchange at a time
-  state.work = x.wrote(10, TakesReply$({ kind: 'TakesReply', edits }))
-  x.emit(ReplyArrived$({ kind: 'ReplyArrived', verdict, version, force: state.forcing }))
+  if (!x.asked(9, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(9) // one exchange at a time
+  state.step = x.wrote(10, Acknowledging$({ kind: 'Acknowledging', edits }))
+  x.emit(Acknowledged$({ kind: 'Acknowledged', verdict, version, force: state.forcing }))
 }
 
 function onReadCopy(x: ReplicatingSiteWork): void {
   const { state } = x
-  const offered: number = given(state.work, it => it.kind === 'Receives' ? sum(toList(it.copy.edits), '78:56') : 0)
+  const offered: number = given(state.step, it => it.kind === 'Admitting' ? sum(toList(it.copy.edits), '86:57') : 0)
   x.emit(CopyRead$({
     kind: 'CopyRead',
     owner: state.owner,
     record: state.record,
     recorded: state.recorded,
-    local: sum(toList(state.cib.edits), '79:51'),
+    local: sum(toList(state.cib.edits), '87:51'),
     offered,
   }))
 }
@@ -335,10 +376,10 @@ function onWriteCopy(x: ReplicatingSiteWork): void {
 /** The CIB refuses a patch for an older epoch. The member may crash before it learns of a write. */
 function onWrite(x: ReplicatingSiteWork): void {
   const { state } = x
-  if (!x.asked(12, state.work.kind === 'Receives')) return x.refuse(12) // no offer is being written
-  const work = state.work
-  if (work.kind === 'Receives') {
-    const { version, copy } = work
+  if (!x.asked(12, state.step.kind === 'Admitting')) return x.refuse(12) // no offer is being written
+  const step = state.step
+  if (step.kind === 'Admitting') {
+    const { version, copy } = step
     const before2 = state.read
     state.read = x.wrote(13, null)
     if (x.asked(14, same(before2, state.cib.edits))) {
@@ -346,7 +387,7 @@ function onWrite(x: ReplicatingSiteWork): void {
       state.cib = x.wrote(15, copy)
       state.written = x.wrote(16, true)
       state.record = x.wrote(17, version)
-      state.recorded = x.wrote(18, sum(toList(copy.edits), '98:19'))
+      state.recorded = x.wrote(18, sum(toList(copy.edits), '106:19'))
       x.arm(write, 1000)
     } else {
       x.emit(CopyWritten$({ kind: 'CopyWritten', done: before2 === null, owner: state.owner }))
@@ -356,17 +397,17 @@ function onWrite(x: ReplicatingSiteWork): void {
 
 function onExchangeEnded(x: ReplicatingSiteWork, { ending, version: own }: ExchangeEnded): void {
   const { config, self, state } = x
-  const last2 = state.work
-  state.work = x.wrote(19, Free$({ kind: 'Free' }))
+  const last2 = state.step
+  state.step = x.wrote(19, Ready$({ kind: 'Ready' }))
   matched: {
-    if (last2.kind === 'Publishes') {
+    if (last2.kind === 'Publishing') {
       if (x.asked(20, same(ending, Answer$({ kind: 'Answer', verdict: 'Proceed' })))) {
         x.emit(Sending$({ kind: 'Sending', owner: state.owner }))
         x.send(Offer$({ kind: 'Offer', version: own, copy: state.cib }), without(config.sites, setOf<NodeId>([self])))
         break matched
       }
     }
-    if (last2.kind === 'Receives') {
+    if (last2.kind === 'Admitting') {
       const { sender } = last2
       if (x.asked(21, !same(ending, Overtaken$({ kind: 'Overtaken' })))) {
         x.send(
@@ -381,7 +422,7 @@ function onExchangeEnded(x: ReplicatingSiteWork, { ending, version: own }: Excha
         break matched
       }
     }
-    if (last2.kind === 'TakesReply') {
+    if (last2.kind === 'Acknowledging') {
       const { edits } = last2
       if (x.asked(22, same(ending, Answer$({ kind: 'Answer', verdict: 'Proceed' })))) {
         state.cib = x.wrote(23, alter(state.cib, { discarded: union(state.cib.discarded, edits) }))
@@ -399,7 +440,7 @@ function onExchangeEnded(x: ReplicatingSiteWork, { ending, version: own }: Excha
 
 function publish(x: ReplicatingSiteWork): void {
   const { state } = x
-  state.work = x.wrote(0, Publishes$({ kind: 'Publishes' }))
+  state.step = x.wrote(0, Publishing$({ kind: 'Publishing' }))
   x.emit(PublishWanted$({ kind: 'PublishWanted', commanded: true }))
 }
 
@@ -415,31 +456,31 @@ const settingsOfReplicatingSite: Settings<ReplicatingSiteConfig> = {
 }
 
 const sitesOfReplicatingSite: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 61, column: 5, text: 'work := Publishes', field: 'work' },
-  /* 1 */ { kind: 'assign', file, line: 47, column: 22, text: 'owner := Some(site)', field: 'owner' },
-  /* 2 */ { kind: 'when', file, line: 50, column: 10, text: 'made < 2', reason: 'the model has two edits for each site' },
-  /* 3 */ { kind: 'assign', file, line: 51, column: 5, text: 'cib.edits := cib.edits + { (if self == 1 then 1 else if self == 2 then 4 else 16) * (made + 1) }', field: 'cib' },
-  /* 4 */ { kind: 'assign', file, line: 52, column: 5, text: 'made := made + 1', field: 'made' },
-  /* 5 */ { kind: 'when', file, line: 56, column: 10, text: 'work == Free', reason: 'one exchange at a time' },
-  /* 6 */ { kind: 'assign', file, line: 57, column: 5, text: 'forcing := force', field: 'forcing' },
-  /* 7 */ { kind: 'when', file, line: 66, column: 10, text: 'work == Free', reason: 'one exchange at a time' },
-  /* 8 */ { kind: 'assign', file, line: 67, column: 5, text: 'work := Receives(sender, version, copy)', field: 'work' },
-  /* 9 */ { kind: 'when', file, line: 72, column: 10, text: 'work == Free', reason: 'one exchange at a time' },
-  /* 10 */ { kind: 'assign', file, line: 73, column: 5, text: 'work := TakesReply(edits)', field: 'work' },
-  /* 11 */ { kind: 'assign', file, line: 84, column: 5, text: 'read := Some(cib.edits)', field: 'read' },
-  /* 12 */ { kind: 'when', file, line: 90, column: 10, text: 'work is Receives(_, version, copy)', reason: 'no offer is being written' },
-  /* 13 */ { kind: 'assign', file, line: 92, column: 5, text: 'read := None', field: 'read' },
-  /* 14 */ { kind: 'if', file, line: 93, column: 8, text: 'before == Some(cib.edits)' },
-  /* 15 */ { kind: 'assign', file, line: 95, column: 7, text: 'cib := copy', field: 'cib' },
-  /* 16 */ { kind: 'assign', file, line: 96, column: 7, text: 'written := true', field: 'written' },
-  /* 17 */ { kind: 'assign', file, line: 97, column: 7, text: 'record := version', field: 'record' },
-  /* 18 */ { kind: 'assign', file, line: 98, column: 7, text: 'recorded := sum(toList(copy.edits))', field: 'recorded' },
-  /* 19 */ { kind: 'assign', file, line: 107, column: 5, text: 'work := Free', field: 'work' },
-  /* 20 */ { kind: 'where', file, line: 109, column: 23, text: 'ending == Answer(Proceed)' },
-  /* 21 */ { kind: 'where', file, line: 113, column: 36, text: 'ending != Overtaken' },
-  /* 22 */ { kind: 'where', file, line: 118, column: 31, text: 'ending == Answer(Proceed)' },
-  /* 23 */ { kind: 'assign', file, line: 119, column: 9, text: 'cib.discarded := cib.discarded + edits', field: 'cib' },
-  /* 24 */ { kind: 'assign', file, line: 120, column: 9, text: 'forcing := false', field: 'forcing' },
+  /* 0 */ { kind: 'assign', file, line: 69, column: 5, text: 'step := Publishing', field: 'step' },
+  /* 1 */ { kind: 'assign', file, line: 55, column: 22, text: 'owner := Some(site)', field: 'owner' },
+  /* 2 */ { kind: 'when', file, line: 58, column: 10, text: 'made < 2', reason: 'the model has two edits for each site' },
+  /* 3 */ { kind: 'assign', file, line: 59, column: 5, text: 'cib.edits := cib.edits + { (if self == 1 then 1 else if self == 2 then 4 else 16) * (made + 1) }', field: 'cib' },
+  /* 4 */ { kind: 'assign', file, line: 60, column: 5, text: 'made := made + 1', field: 'made' },
+  /* 5 */ { kind: 'when', file, line: 64, column: 10, text: 'step == Ready', reason: 'one exchange at a time' },
+  /* 6 */ { kind: 'assign', file, line: 65, column: 5, text: 'forcing := force', field: 'forcing' },
+  /* 7 */ { kind: 'when', file, line: 74, column: 10, text: 'step == Ready', reason: 'one exchange at a time' },
+  /* 8 */ { kind: 'assign', file, line: 75, column: 5, text: 'step := Admitting(sender, version, copy)', field: 'step' },
+  /* 9 */ { kind: 'when', file, line: 80, column: 10, text: 'step == Ready', reason: 'one exchange at a time' },
+  /* 10 */ { kind: 'assign', file, line: 81, column: 5, text: 'step := Acknowledging(edits)', field: 'step' },
+  /* 11 */ { kind: 'assign', file, line: 92, column: 5, text: 'read := Some(cib.edits)', field: 'read' },
+  /* 12 */ { kind: 'when', file, line: 98, column: 10, text: 'step is Admitting(_, version, copy)', reason: 'no offer is being written' },
+  /* 13 */ { kind: 'assign', file, line: 100, column: 5, text: 'read := None', field: 'read' },
+  /* 14 */ { kind: 'if', file, line: 101, column: 8, text: 'before == Some(cib.edits)' },
+  /* 15 */ { kind: 'assign', file, line: 103, column: 7, text: 'cib := copy', field: 'cib' },
+  /* 16 */ { kind: 'assign', file, line: 104, column: 7, text: 'written := true', field: 'written' },
+  /* 17 */ { kind: 'assign', file, line: 105, column: 7, text: 'record := version', field: 'record' },
+  /* 18 */ { kind: 'assign', file, line: 106, column: 7, text: 'recorded := sum(toList(copy.edits))', field: 'recorded' },
+  /* 19 */ { kind: 'assign', file, line: 115, column: 5, text: 'step := Ready', field: 'step' },
+  /* 20 */ { kind: 'where', file, line: 117, column: 24, text: 'ending == Answer(Proceed)' },
+  /* 21 */ { kind: 'where', file, line: 121, column: 37, text: 'ending != Overtaken' },
+  /* 22 */ { kind: 'where', file, line: 126, column: 34, text: 'ending == Answer(Proceed)' },
+  /* 23 */ { kind: 'assign', file, line: 127, column: 9, text: 'cib.discarded := cib.discarded + edits', field: 'cib' },
+  /* 24 */ { kind: 'assign', file, line: 128, column: 9, text: 'forcing := false', field: 'forcing' },
 ]
 
 const rulesOfReplicatingSite: Rules<ReplicatingSiteConfig, ReplicatingSiteState> = {
@@ -451,7 +492,7 @@ const rulesOfReplicatingSite: Rules<ReplicatingSiteConfig, ReplicatingSiteState>
     { name: 'written', shape: { kind: 'bool' }, durable: true },
     { name: 'owner', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'forcing', shape: { kind: 'bool' }, durable: false },
-    { name: 'work', shape: WorkShape, durable: false },
+    { name: 'step', shape: StepShape, durable: false },
     { name: 'read', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'int' } } }, durable: false },
   ],
   fresh: freshOfReplicatingSite,
@@ -462,7 +503,7 @@ const rulesOfReplicatingSite: Rules<ReplicatingSiteConfig, ReplicatingSiteState>
 /** A site's CIB, and the host that carries its messages. */
 export const ReplicatingSite: Machine<ReplicatingSiteConfig, ReplicatingSiteState, {
   hears: OwnerIs | Edit | Replicate | ReadCopy | WriteCopy | ExchangeEnded,
-  emits: PublishWanted | OfferArrived | ReplyArrived | CopyRead | Accepting | Overwriting | CopyWritten | Sending,
+  emits: PublishWanted | OfferArrived | Acknowledged | CopyRead | Accepting | Overwriting | CopyWritten | Sending,
   messages: Offer | Reply,
 }> = {
   kind: 'machine',
@@ -479,7 +520,7 @@ export const ReplicatingSite: Machine<ReplicatingSiteConfig, ReplicatingSiteStat
   emits: [
     PublishWantedShape,
     OfferArrivedShape,
-    ReplyArrivedShape,
+    AcknowledgedShape,
     CopyReadShape,
     AcceptingShape,
     OverwritingShape,
@@ -548,10 +589,10 @@ const settingsOfConfigKept: Settings<ConfigKeptConfig> = {
 }
 
 const sitesOfConfigKept: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 131, column: 54, text: 'owner ?? node == node' },
-  /* 1 */ { kind: 'assert', file, line: 133, column: 31, text: 'owner != Some(node)' },
-  /* 2 */ { kind: 'assert', file, line: 134, column: 21, text: 'accepts' },
-  /* 3 */ { kind: 'assert', file, line: 136, column: 53, text: 'lost == {}' },
+  /* 0 */ { kind: 'assert', file, line: 139, column: 54, text: 'owner ?? node == node' },
+  /* 1 */ { kind: 'assert', file, line: 141, column: 31, text: 'owner != Some(node)' },
+  /* 2 */ { kind: 'assert', file, line: 142, column: 21, text: 'accepts' },
+  /* 3 */ { kind: 'assert', file, line: 144, column: 53, text: 'lost == {}' },
 ]
 
 const rulesOfConfigKept: Rules<ConfigKeptConfig, ConfigKeptState> = {

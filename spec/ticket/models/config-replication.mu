@@ -1,8 +1,8 @@
 /// Sites that edit and replicate the resources of one ticket, while the ticket moves and messages are late, lost or repeated.
 
-use ticket/config-replication: ConfigReplica, Verdict, Version
+use ticket/config-replication: Acknowledged, ConfigReplica, Verdict, Version
 use ticket/config-exchange: ConfigExchange, CopyRead, CopyWritten, ExchangeEnded, OfferArrived, PublishWanted, ReadCopy,
-  ReplyArrived, WriteCopy
+  WriteCopy
 
 /// A copy is the set of the edits that led to it. Each is a power of two, so the sum is a digest. `discarded` are those that an
 /// operator has discarded by forcing.
@@ -19,8 +19,16 @@ signal Sending(owner: Node?)
 signal Accepting(owner: Node?, accepts: bool)
 signal Overwriting(lost: set<int>)
 
-/// What the host holds for the exchange in progress.
-type Work = Free | Publishes | Receives(sender: Node, version: Version, copy: Copy) | TakesReply(edits: set<int>)
+/// What the host holds for the exchange in progress. It needs the first three and the last, and the library keeps the others.
+type Step =
+  | Ready
+  | Publishing
+  | Admitting(sender: Node, version: Version, copy: Copy)
+  | Comparing(sender: Node, version: Version, copy: Copy)
+  | Writing(sender: Node, version: Version, copy: Copy, read: set<int>)
+  | Committed(sender: Node)
+  | Storing(sender: Node)
+  | Acknowledging(edits: set<int>)
 
 /// A site's CIB, and the host that carries its messages.
 machine ReplicatingSite {
@@ -38,7 +46,7 @@ machine ReplicatingSite {
   state {
     owner: Node? = None
     forcing: bool = false
-    work: Work = Free
+    step: Step = Ready
     /// The edits that the CIB had when it was read, or `None` once the write has taken effect.
     read: set<int>? = None
   }
@@ -53,29 +61,29 @@ machine ReplicatingSite {
   }
 
   on Replicate(force) {
-    when work == Free else "one exchange at a time"
+    when step == Ready else "one exchange at a time"
     forcing := force
     publish()
   }
   routine publish() {
-    work := Publishes
+    step := Publishing
     emit PublishWanted(commanded: true)
   }
 
   on Offer(version, copy) from sender {
-    when work == Free else "one exchange at a time"
-    work := Receives(sender, version, copy)
+    when step == Ready else "one exchange at a time"
+    step := Admitting(sender, version, copy)
     emit OfferArrived(sender: sender, owner: owner, accepts: config.accepts, version: version)
   }
 
   on Reply(verdict, version, edits) from receiver {
-    when work == Free else "one exchange at a time"
-    work := TakesReply(edits)
-    emit ReplyArrived(verdict: verdict, version: version, force: forcing)
+    when step == Ready else "one exchange at a time"
+    step := Acknowledging(edits)
+    emit Acknowledged(verdict: verdict, version: version, force: forcing)
   }
 
   on ReadCopy {
-    let offered = if work is Receives(_, _, copy) then sum(toList(copy.edits)) else 0
+    let offered = if step is Admitting(_, _, copy) then sum(toList(copy.edits)) else 0
     emit CopyRead(owner, record, recorded, local: sum(toList(cib.edits)), offered: offered)
   }
 
@@ -87,7 +95,7 @@ machine ReplicatingSite {
 
   /// The CIB refuses a patch for an older epoch. The member may crash before it learns of a write.
   on write {
-    when work is Receives(_, version, copy) else "no offer is being written"
+    when step is Admitting(_, version, copy) else "no offer is being written"
     let before = read
     read := None
     if before == Some(cib.edits) {
@@ -103,19 +111,19 @@ machine ReplicatingSite {
   }
 
   on ExchangeEnded(ending, version: own) {
-    let last = work
-    work := Free
+    let last = step
+    step := Ready
     match last {
-      Publishes where ending == Answer(Proceed) => {
+      Publishing where ending == Answer(Proceed) => {
         emit Sending(owner: owner)
         send Offer(version: own, copy: cib) to config.sites - { self }
       }
-      Receives(sender, _, _) where ending != Overtaken => send Reply(
+      Admitting(sender, _, _) where ending != Overtaken => send Reply(
         if ending is Answer(verdict) then verdict else InSync,
         version: own,
         edits: cib.edits
       ) to sender
-      TakesReply(edits) where ending == Answer(Proceed) => {
+      Acknowledging(edits) where ending == Answer(Proceed) => {
         cib.discarded := cib.discarded + edits
         forcing := false
         publish()

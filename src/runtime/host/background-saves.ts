@@ -72,15 +72,20 @@ export function backgroundSaves(
   let failure: string | undefined
   let published: readonly unknown[] = [store.disk.isFull(), failure, isSlow]
   let cancelTimeout = (): void => undefined
+  /** Present while the disk is probed. It takes the save that has begun meanwhile. */
+  let afterProbe: (() => void)[] | undefined
 
   function begin(): void {
-    if (isSaving || !isOpen || !latest) return
-    const [saving, observed, timed] = [version, witness?.beginSave(), timing()]
-    write(store.saving(latest), observed?.during, error => {
-      observed?.end(error === undefined)
-      timed()
-      if (!error) savedVersion = saving
-    })
+    if ((isSaving && afterProbe?.length !== 0) || !isOpen || !latest) return
+    const [saving, state, observed, timed] = [version, latest, witness?.beginSave(), timing()]
+    const run = (): void =>
+      write(store.saving(state), observed?.during, error => {
+        observed?.end(error === undefined)
+        timed()
+        if (!error) savedVersion = saving
+      })
+    if (afterProbe) afterProbe.push(run)
+    else run()
   }
 
   function write(
@@ -109,7 +114,10 @@ export function backgroundSaves(
       writtenAt = clock.now()
       isSlow = writtenAt - began >= slowDiskMs
       failure = error?.message
-      if (!error && version > savedVersion) begin()
+      const [queued] = afterProbe ?? []
+      afterProbe = undefined
+      if (queued) queued()
+      else if (!error && version > savedVersion) begin()
       publish()
     }
     runInBackground(files, work, around).then(() => end(), end)
@@ -152,7 +160,10 @@ export function backgroundSaves(
   const stopChecking = every(clock, diskCheckMs, () => {
     if (isSaving) return
     if (store.checkDisk() || failure !== undefined) begin()
-    else if (probes && clock.now() - writtenAt >= probeMs) write(store.probing())
+    else if (probes && clock.now() - writtenAt >= probeMs) {
+      afterProbe = []
+      write(store.probing())
+    }
     publish()
   })
 

@@ -27,7 +27,7 @@ const both = (...given) => device('left', ...given) + device('right', ...given)
 async function play(
   devices,
   faults,
-  { constraints = '', wiring = {}, requests = [], web = dummy('web'), machines = spec, troubled } = {},
+  { constraints = '', wiring = {}, requests = [], web = dummy('web'), machines = spec, troubled, forgets } = {},
 ) {
   const cib = `<cib validate-with="pacemaker-3.7"><configuration><crm_config/><nodes/>
     <resources>${devices}${web}${dummy('other')}</resources>
@@ -38,6 +38,7 @@ async function play(
   const switches = new Map(['left', 'right'].map(path => [path, { plugs, supplies: [], lists: true, path, ...wiring }]))
   const [lines, answers] = [[], []]
   function observe(world) {
+    if (forgets) world.observers.push({ stateLost: machine => machine.memory.clear() })
     for (const [i, { at, on = 0, ...body }] of requests.entries())
       world.clock.at(at, async () => {
         answers[i] = await request(world, world.machines[on], 'node', { do: 'fence', node: 'a3', ...body }).catch(
@@ -98,7 +99,7 @@ const killed = { ...freeze, kind: 'kill' }
 const returns = {
   'without quorum': [[killed, { at: 40_000, kind: 'partition', on: ['a3'], ms: 70_000 }]],
   'to daemons that have forgotten its fencing': [[killed, { ...killed, at: 44_000, on: ['a1', 'a2'], ms: 1000 }]],
-  'without its state folder': [[{ ...killed, kind: 'state-lost' }]],
+  'without its state folder': [[{ ...killed, kind: 'state-lost' }], { forgets: true }],
   'while a ticket is missing': [
     [killed],
     {

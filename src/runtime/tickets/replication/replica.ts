@@ -159,7 +159,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
 
   async function acknowledge({ outcome, version }: Response, force: boolean): Promise<boolean> {
     if (outcome !== 'InSync' && outcome !== 'Conflict') return false
-    const arrived = { kind: 'ReplyArrived', verdict: outcome, version: versionOf(version), force }
+    const arrived = { kind: 'Acknowledged', verdict: outcome, version: versionOf(version), force }
     return (await exchange(arrived)).outcome === 'Proceed'
   }
 
