@@ -55,7 +55,12 @@ export function cibScenarios(
         same('rolled back', now.slice(now.indexOf('\n')), then.slice(then.indexOf('\n')))
         same('the comment is kept', now.includes('<!-- The shop -->'), true)
         await type('cib --history', {
-          prints: [/gamma +rollback to epoch \d+\n.*alpha +second\n.*beta +patch: create not-alpha\n/],
+          // The parent of the satellites takes all commands.
+          prints: [
+            onSatellites
+              ? /delta +rollback to epoch \d+\n.*delta +second\n.*delta +patch: create not-alpha\n/
+              : /gamma +rollback to epoch \d+\n.*alpha +second\n.*beta +patch: create not-alpha\n/,
+          ],
         })
       },
     },

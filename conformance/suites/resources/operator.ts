@@ -144,7 +144,9 @@ export function commandScenarios(
       name: 'a node is fenced by command, and the history has every fencing',
       needs: [],
       play: async (nodes, expect) => {
-        await type('resources --fence beta --dry-run', { prints: [/Fence +beta/, /gamma is lost/] })
+        // Among ring nodes, the next loss would cost quorum.
+        const prints = [/Fence +beta/, onSatellites ? /Stop +db +on beta/ : /gamma is lost/]
+        await type('resources --fence beta --dry-run', { prints })
         same('fenced by the dry run', nodes.logged(/node 2 was fenced/), false)
         await type('resources --fence beta')
         await expect('its process was killed', () => nodes.logged(/node 2 was fenced/))

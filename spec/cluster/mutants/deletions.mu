@@ -36,7 +36,7 @@ mutant ProbesBeforeDeletion of Controller on MemberRenamed {
 
 /// After a second renaming, nothing waits for the stop under the first name.
 mutant ForgetsFirstName of Controller on MemberRenamedTwice {
-  change `ringProtocol >= successorsProtocol` to `false`
+  change `if ringProtocol >= successorsProtocol` to `if false`
   caught by carriedOut
 }
 

@@ -120,11 +120,13 @@ async function killParent({ rig, ids }: Stage, line: Line): Promise<void> {
   const orphans = ids.filter(id => rig.adopted.get(id)?.parent === 1)
   const rings = rig.rings.size
   await rig.nodes[0]?.kill()
+  const cpuAtLoss = rig.cpu()
   const adopted = () => orphans.flatMap(id => rig.adopted.get(id) ?? []).filter(one => one.parent !== 1)
   await until(() => adopted().length === orphans.length, timeoutMs)
   const delay = Math.max(...adopted().map(one => one.at)) - ([...rig.rings.values()][rings]?.at ?? Number.NaN)
   const when = `${seconds(delay)} after the new ring; ${rig.rings.size - rings} new rings`
   line(`kill -9 of a parent of ${orphans.length}`, `${adopted().length} adopted ${when}`)
+  line("the other parents' CPU until then", `${(rig.cpu() - cpuAtLoss).toFixed(2)} s`)
 }
 
 /** Ring nodes and satellites send in turns before, during and after `work`. Each delivery is compared with the ring's order. */
