@@ -11,7 +11,7 @@ export interface Scenario {
   readonly steps: readonly Step[]
 }
 
-export type Setup = Required<RingSetup>
+export type Setup = Required<Omit<RingSetup, 'listed'>>
 
 /** With `nextAfterMs`, the next step follows after that delay, without waiting for the rings to settle. */
 export type Step = { readonly nextAfterMs?: number } /** Only nodes of one group reach each other. */ & (
