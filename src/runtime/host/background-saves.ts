@@ -77,13 +77,15 @@ export function backgroundSaves(
 
   function begin(): void {
     if ((isSaving && afterProbe?.length !== 0) || !isOpen || !latest) return
-    const [saving, state, observed, timed] = [version, latest, witness?.beginSave(), timing()]
-    const run = (): void =>
+    const [saving, state, observed] = [version, latest, witness?.beginSave()]
+    const run = (): void => {
+      const timed = timing()
       write(store.saving(state), observed?.during, error => {
         observed?.end(error === undefined)
         timed()
         if (!error) savedVersion = saving
       })
+    }
     if (afterProbe) afterProbe.push(run)
     else run()
   }

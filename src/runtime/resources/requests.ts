@@ -107,13 +107,14 @@ export function createRequests(
     // On a ring, only disks and plans can be slow, and both have a limit. They may also delay its first transition, or lead to a new ring.
     const hasRing = (): boolean =>
       controller().phase === 'Acting' || (machineState(node, state(), 'Evs')?.phase === 'Operational' && !whyStalled())
-    let hadRing = hasRing()
-    let done = await awaitWithTimeout(system.clock, timeoutMs, answer)
-    while (done === undefined && !('ticket' in fields) && timeoutMs < slowMembersMs && (hasRing() || hadRing)) {
-      hadRing = hasRing()
-      const ms = hadRing ? stableRingMs : patience()
-      timeoutMs += ms
+    let done: Awaited<typeof answer> | undefined
+    // The patience counts from the last moment at which the node was seen to have a ring.
+    for (let waitedMs = 0; done === undefined && waitedMs < timeoutMs; ) {
+      const ms = Math.min(stableRingMs, timeoutMs - waitedMs)
       done = await awaitWithTimeout(system.clock, ms, answer)
+      waitedMs += ms
+      if (done === undefined && !('ticket' in fields) && hasRing())
+        timeoutMs = Math.max(timeoutMs, Math.min(waitedMs + patience(), slowMembersMs))
     }
     waiting.delete(id)
     if (typeof done === 'object') return done
