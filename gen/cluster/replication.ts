@@ -1387,7 +1387,7 @@ function submit(x: ReplicatorWork, id: number): void {
   const failing = setOf<NodeId>(
     pairs(state.sickDisks).filter(([n, condition]) => condition === 'Failing').map(([n, condition]) => n),
   )
-  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:100:11').order
+  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:108:11').order
   matched: {
     if (it.kind === 'Revise') {
       const { edit } = it
@@ -1402,7 +1402,7 @@ function submit(x: ReplicatorWork, id: number): void {
         3,
         !same(edit2.content, Unchanged$({ kind: 'Unchanged' })) && !isQuorum(x, without(state.replicas, failing)),
       )) {
-        refuseForSpace(x, id, min(failing, 'spec/cluster/replication/storage.mu:104:9'))
+        refuseForSpace(x, id, min(failing, 'spec/cluster/replication/storage.mu:112:9'))
         break matched
       }
     }
@@ -1416,7 +1416,7 @@ function submit(x: ReplicatorWork, id: number): void {
 /** An earlier ring may have applied a repeated edit. (spec/cluster/replication/storage.mu) */
 function refuseForSpace(x: ReplicatorWork, id: number, node: NodeId): void {
   const { state } = x
-  failForSpace(x, id, node, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:110:76').repeated)
+  failForSpace(x, id, node, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:118:76').repeated)
 }
 
 /** spec/cluster/replication/storage.mu */
@@ -1460,9 +1460,9 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
       put(
         state.pending,
         id,
-        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:135:7'), {
+        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:143:7'), {
           storedBy: union(
-            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:135:31').storedBy,
+            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:143:31').storedBy,
             setOf<NodeId>([member]),
           ),
         }),
@@ -1474,9 +1474,9 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
       put(
         state.pending,
         id,
-        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:137:7'), {
+        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:145:7'), {
           unable: union(
-            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:137:29').unable,
+            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:145:29').unable,
             setOf<NodeId>([member]),
           ),
         }),
@@ -1487,7 +1487,7 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
     8,
     isQuorum(
       x,
-      without(state.replicas, valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:139:28').unable),
+      without(state.replicas, valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:147:28').unable),
     ),
   )) {
     answerIfDone(x, id)
@@ -2344,7 +2344,7 @@ function isMajority({ state }: ReplicatorReading, some: SortedSet<NodeId>): bool
   return size(some) > 1 &&
     given(
       state.ringVotes,
-      it => it !== null ? int(2 * votesIn(it, some), 'spec/cluster/replication/storage.mu:65:57') > it.expected : false,
+      it => it !== null ? int(2 * votesIn(it, some), 'spec/cluster/replication/storage.mu:73:57') > it.expected : false,
     )
 }
 
@@ -2676,15 +2676,15 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 88, column: 5, text: 'sickDisks := if condition == Healthy then sickDisks - { member } else sickDisks + { member: condition }', field: 'sickDisks' },
-  /* 1 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 92, column: 10, text: 'phase == Accepting and countsDisks()', reason: 'no request waits for a quorum of disks' },
-  /* 2 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 101, column: 26, text: 'edit.content != Unchanged and not countsDisks()' },
-  /* 3 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 102, column: 26, text: 'edit.content != Unchanged and not isQuorum(replicas - failing)' },
-  /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 118, column: 8, text: 'config.checksStorage' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 134, column: 8, text: 'stored' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 135, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 137, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
-  /* 8 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 139, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 96, column: 5, text: 'sickDisks := if condition == Healthy then sickDisks - { member } else sickDisks + { member: condition }', field: 'sickDisks' },
+  /* 1 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 100, column: 10, text: 'phase == Accepting and countsDisks()', reason: 'no request waits for a quorum of disks' },
+  /* 2 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 109, column: 26, text: 'edit.content != Unchanged and not countsDisks()' },
+  /* 3 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 110, column: 26, text: 'edit.content != Unchanged and not isQuorum(replicas - failing)' },
+  /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 126, column: 8, text: 'config.checksStorage' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 142, column: 8, text: 'stored' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 143, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 145, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
+  /* 8 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 147, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
   /* 9 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
   /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
   /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 5, text: 'home := Some(own.home)', field: 'home' },
@@ -2806,13 +2806,13 @@ const sitesOfReplicator: readonly Site[] = [
   /* 127 */ { kind: 'assign', file, line: 441, column: 5, text: 'pending := pending - { id }', field: 'pending' },
   /* 128 */ { kind: 'assign', file, line: 473, column: 5, text: 'discarded := []', field: 'discarded' },
   /* 129 */ { kind: 'assign', file, line: 474, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 71, column: 10, text: 'config.tracksCommits and Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 72, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 78, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 79, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 134 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 80, column: 8, text: 'replicas != {}' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 81, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
-  /* 136 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 121, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 79, column: 10, text: 'config.tracksCommits and Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 80, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 132 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 86, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 87, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 88, column: 8, text: 'replicas != {}' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 89, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
+  /* 136 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 129, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
   /* 137 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
   /* 138 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
   /* 139 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },

@@ -101,14 +101,15 @@ export type QuorumChanged = Rec & {
 }
 
 /**
- * The votes of a ring. `total` includes those of a quorum device. Half of the `expected` votes suffice if they include the `favoured` node.
+ * The votes of a ring. `total` includes those of a quorum device. Half of the `expected` votes suffice if they include the
+ * member that the `tieBreaker` selects. A tally does not name that member, because passing on its id would break the symmetry of nodes.
  */
 export type Tally = Rec & {
   readonly votes: SortedMap<NodeId, number>
   readonly total: number
   readonly quorum: number
   readonly expected: number
-  readonly favoured: NodeId | null
+  readonly tieBreaker: TieBreaker
 }
 
 /** It precedes each `QuorumChanged`, and also follows each recount between two synchronisations. */
@@ -350,7 +351,7 @@ export const TallyShape: RecordShape = {
     { name: 'total', shape: { kind: 'int' } },
     { name: 'quorum', shape: { kind: 'int' } },
     { name: 'expected', shape: { kind: 'int' } },
-    { name: 'favoured', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'tieBreaker', shape: TieBreakerShape },
   ],
 }
 
@@ -522,7 +523,7 @@ export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
 )
 
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
-  return sum(votes.values, '96:48')
+  return sum(votes.values, '97:48')
 }
 
 export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
@@ -534,7 +535,7 @@ export function membersOf(known: SortedMap<NodeId, NodeRecord>): SortedMap<NodeI
 }
 
 export function votesOf(known: SortedMap<NodeId, NodeRecord>): number {
-  return sum(membersOf(known).values.map(s => s.votes), '100:49')
+  return sum(membersOf(known).values.map(s => s.votes), '101:49')
 }
 
 /**
@@ -545,7 +546,7 @@ export function votesOfDevice(s: Settings_): number | null {
   if (d === null) return 0
   const v = d.votes
   if (v !== null) return v
-  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '107:81')) : null
+  return s.expectedVotes === null && allHaveOne(s.votes) ? Math.max(0, int(nodelistVotes(s.votes) - 1, '108:81')) : null
 }
 
 /**
@@ -555,7 +556,7 @@ export function expectedOf(s: Settings_): number {
   return s.expectedVotes ??
     int(
       nodelistVotes(s.votes) + given(s.device, it => it === null ? 0 : it.votes === null ? votesOfDevice(s) ?? 0 : 0),
-      '114:8',
+      '115:8',
     )
 }
 
@@ -563,7 +564,7 @@ export function expectedOf(s: Settings_): number {
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false
-  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '127:20') >= 2)
+  return v === 0 || given(s.expectedVotes, it => it === null ? true : int(it - v, '128:20') >= 2)
 }
 
 // The serialised names, for programs that import them.

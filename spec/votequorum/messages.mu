@@ -34,8 +34,9 @@ type Answer = Ok | InvalidParameter | Access | NotExist | NameNotFound | Exists 
 
 /// The quorum state. It is emitted after each synchronisation of services, and whenever `quorate` changes outside one.
 signal QuorumChanged(quorate: bool, members: set<Node>, total: int, quorum: int, expected: int)
-/// The votes of a ring. `total` includes those of a quorum device. Half of the `expected` votes suffice if they include the `favoured` node.
-type Tally = { votes: map<Node, int>, total: int, quorum: int, expected: int, favoured: Node? = None }
+/// The votes of a ring. `total` includes those of a quorum device. Half of the `expected` votes suffice if they include the
+/// member that the `tieBreaker` selects. A tally does not name that member, because passing on its id would break the symmetry of nodes.
+type Tally = { votes: map<Node, int>, total: int, quorum: int, expected: int, tieBreaker: TieBreaker }
 /// It precedes each `QuorumChanged`, and also follows each recount between two synchronisations.
 signal VotesCounted(tally: Tally)
 /// The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a

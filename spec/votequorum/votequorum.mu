@@ -269,12 +269,7 @@ machine Votequorum {
       total: total(),
       quorum: quorum,
       expected: highestExpected(),
-      favoured: match tieBreaker() {
-        Off => None
-        Lowest => lowest
-        Highest => highest
-        Listed(order) => first([n for n in order where n in current])
-      }
+      tieBreaker: tieBreaker()
     )
 
   routine announce() {

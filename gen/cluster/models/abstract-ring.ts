@@ -89,6 +89,7 @@ import {
   type QuorumChanged,
   QuorumChangedShape,
   type Tally,
+  type TieBreaker,
   type VotesCounted,
   VotesCountedShape,
 } from '../../votequorum/messages.ts'
@@ -410,7 +411,8 @@ const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const TopologyResult$ = maker<TopologyResult>('kind', 'node', 'topology')
 const FenceAgentResult$ = maker<FenceAgentResult>('kind', 'device', 'node', 'done', 'inconclusive')
 const Switch$ = maker<Switch>('kind', 'node')
-const Tally$ = maker<Tally>('votes', 'total', 'quorum', 'expected', 'favoured')
+const Off$ = maker<TieBreaker>('kind')
+const Tally$ = maker<Tally>('votes', 'total', 'quorum', 'expected', 'tieBreaker')
 const VotesCounted$ = maker<VotesCounted>('kind', 'tally')
 const DaemonExited$ = maker<DaemonExited>('kind')
 
@@ -1281,7 +1283,7 @@ function onSurveys(x: RoomPortWork, { node }: Surveys): void {
 function onFailCall(x: RoomPortWork, { acts }: FailCall): void {
   const { state } = x
   if (!x.asked(20, size(state.fenceCalls) !== 0)) return x.refuse(20) // no call is in flight
-  const node = min(state.fenceCalls, '396:16')
+  const node = min(state.fenceCalls, '402:16')
   state.fenceCalls = x.wrote(21, without(state.fenceCalls, setOf<NodeId>([node])))
   x.cancel(tells(node))
   if (x.asked(22, !acts)) {
@@ -1365,7 +1367,7 @@ function announce(x: RoomPortWork, now: QuorumChanged): void {
       total: now.total,
       quorum: now.quorum,
       expected: now.expected,
-      favoured: null,
+      tieBreaker: Off$({ kind: 'Off' }),
     }),
   }))
   x.emit(QuorumChanged$({
@@ -1422,8 +1424,8 @@ const sitesOfRoomPort: readonly Site[] = [
   /* 0 */ { kind: 'if', file, line: 378, column: 8, text: 'config.general' },
   /* 1 */ { kind: 'assign', file, line: 378, column: 25, text: 'ringVerdict := Some(now)', field: 'ringVerdict' },
   /* 2 */ { kind: 'if', file, line: 379, column: 8, text: 'now.quorate and isRevoted' },
-  /* 3 */ { kind: 'assign', file, line: 424, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
-  /* 4 */ { kind: 'when', file, line: 435, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 3 */ { kind: 'assign', file, line: 430, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 4 */ { kind: 'when', file, line: 441, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
   /* 5 */ { kind: 'if', file, line: 328, column: 8, text: 'config.joinsAtStart' },
   /* 6 */ { kind: 'assign', file, line: 333, column: 5, text: 'welcomed := true', field: 'welcomed' },
   /* 7 */ { kind: 'if', file, line: 337, column: 8, text: 'not config.general' },
@@ -1438,19 +1440,19 @@ const sitesOfRoomPort: readonly Site[] = [
   /* 16 */ { kind: 'when', file, line: 358, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
   /* 17 */ { kind: 'assign', file, line: 360, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
   /* 18 */ { kind: 'assign', file, line: 374, column: 5, text: 'isRevoted := not isRevoted', field: 'isRevoted' },
-  /* 19 */ { kind: 'if', file, line: 387, column: 8, text: 'config.general' },
-  /* 20 */ { kind: 'when', file, line: 395, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
-  /* 21 */ { kind: 'assign', file, line: 397, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
-  /* 22 */ { kind: 'if', file, line: 399, column: 8, text: 'not acts' },
-  /* 23 */ { kind: 'if', file, line: 403, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 24 */ { kind: 'if', file, line: 404, column: 10, text: 'config.general' },
-  /* 25 */ { kind: 'assign', file, line: 404, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
-  /* 26 */ { kind: 'if', file, line: 405, column: 10, text: 'config.lagging' },
-  /* 27 */ { kind: 'if', file, line: 406, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
-  /* 28 */ { kind: 'when', file, line: 418, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 29 */ { kind: 'when', file, line: 419, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
-  /* 30 */ { kind: 'if', file, line: 420, column: 8, text: 'config.slow' },
-  /* 31 */ { kind: 'if', file, line: 430, column: 8, text: 'welcomed' },
+  /* 19 */ { kind: 'if', file, line: 393, column: 8, text: 'config.general' },
+  /* 20 */ { kind: 'when', file, line: 401, column: 10, text: 'fenceCalls != {}', reason: 'no call is in flight' },
+  /* 21 */ { kind: 'assign', file, line: 403, column: 5, text: 'fenceCalls := fenceCalls - { node }', field: 'fenceCalls' },
+  /* 22 */ { kind: 'if', file, line: 405, column: 8, text: 'not acts' },
+  /* 23 */ { kind: 'if', file, line: 409, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 24 */ { kind: 'if', file, line: 410, column: 10, text: 'config.general' },
+  /* 25 */ { kind: 'assign', file, line: 410, column: 27, text: 'fenceCalls := fenceCalls + { node }', field: 'fenceCalls' },
+  /* 26 */ { kind: 'if', file, line: 411, column: 10, text: 'config.lagging' },
+  /* 27 */ { kind: 'if', file, line: 412, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
+  /* 28 */ { kind: 'when', file, line: 424, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 29 */ { kind: 'when', file, line: 425, column: 10, text: 'node in fenceCalls or not config.general', reason: 'the call has failed' },
+  /* 30 */ { kind: 'if', file, line: 426, column: 8, text: 'config.slow' },
+  /* 31 */ { kind: 'if', file, line: 436, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {

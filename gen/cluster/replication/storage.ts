@@ -1,10 +1,10 @@
 // Written by `npm run gen` from spec/cluster/replication/storage.mu. Do not edit.
 
 import type { NodeId } from '../../../src/core/machine.ts'
-import { emptySet, keepKeys, keysOf, size, without } from '../../../src/core/ops.ts'
+import { emptySet, first, has, keepKeys, keysOf, last, size, sortBy, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import type { Rec, SortedSet } from '../../../src/core/value.ts'
+import { List, type Rec, type SortedSet } from '../../../src/core/value.ts'
 import type { ClusterRequest } from '../../cluster/messages.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
 import type { Tally } from '../../votequorum/messages.ts'
@@ -138,10 +138,20 @@ export function votesIn(tally: Tally, some: SortedSet<NodeId>): number {
   return sum(keepKeys(tally.votes, some).values, '38:50')
 }
 
+/** The member that auto_tie_breaker would prefer if the ring split in halves. */
+export function favouredIn(tally: Tally): NodeId | null {
+  const it = tally.tieBreaker
+  if (it.kind === 'Off') return null
+  if (it.kind === 'Lowest') return first(new List<NodeId>(sortBy(keysOf(tally.votes).items, n => [n])))
+  if (it.kind === 'Highest') return last(new List<NodeId>(sortBy(keysOf(tally.votes).items, n2 => [n2])))
+  const { _1: order } = it
+  return first(new List<NodeId>(order.items.filter(n3 => has(tally.votes, n3))))
+}
+
 /** Whether these members would have quorum without the others. */
 export function isQuorumOf(tally: Tally, some: SortedSet<NodeId>): boolean {
-  const left = int(tally.total - votesIn(tally, without(keysOf(tally.votes), some)), '42:14')
+  const left = int(tally.total - votesIn(tally, without(keysOf(tally.votes), some)), '50:14')
   return size(some) !== 0 &&
     (left >= Math.min(tally.quorum, tally.total) ||
-      int(2 * left, '47:14') === tally.expected && some.items.some(n => n === tally.favoured))
+      int(2 * left, '55:14') === tally.expected && some.items.some(n => n === favouredIn(tally)))
 }

@@ -378,7 +378,13 @@ machine RoomPort {
     if config.general { ringVerdict := Some(now) }
     if now.quorate and isRevoted { emit QuorumsIntersect(always: false) }
     emit VotesCounted(
-      tally: Tally(votes: { n: 1 for n in now.members }, total: now.total, quorum: now.quorum, expected: now.expected)
+      tally: Tally(
+        votes: { n: 1 for n in now.members },
+        total: now.total,
+        quorum: now.quorum,
+        expected: now.expected,
+        tieBreaker: Off
+      )
     )
     emit QuorumChanged(now.quorate, members: now.members, total: now.total, quorum: now.quorum, expected: now.expected)
   }

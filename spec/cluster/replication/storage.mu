@@ -37,6 +37,14 @@ fn changesConfiguration(order: ClusterRequest): bool =
 
 fn votesIn(tally: Tally, some: set<Node>): int = sum(votes for _, votes in tally.votes & some)
 
+/// The member that auto_tie_breaker would prefer if the ring split in halves.
+fn favouredIn(tally: Tally): Node? = match tally.tieBreaker {
+  Off => None
+  Lowest => first([n for n in keys(tally.votes) by n])
+  Highest => last([n for n in keys(tally.votes) by n])
+  Listed(order) => first([n for n in order where n in tally.votes])
+}
+
 /// Whether these members would have quorum without the others.
 fn isQuorumOf(tally: Tally, some: set<Node>): bool {
   let left = tally.total - votesIn(tally, keys(tally.votes) - some)
@@ -44,7 +52,7 @@ fn isQuorumOf(tally: Tally, some: set<Node>): bool {
     some != {}
       and (
         left >= min(tally.quorum, tally.total)
-          or 2 * left == tally.expected and exists n in some: Some(n) == tally.favoured
+          or 2 * left == tally.expected and exists n in some: Some(n) == favouredIn(tally)
       )
 }
 

@@ -145,9 +145,9 @@ scenario "so does a daemon whose predecessor has saved all" on SavingController 
   expect isClean(1.replica.cluster.cib.nodes[2])
 }
 
-const weighted: Tally = Tally(votes: { 1: 3, 2: 1, 3: 1 }, total: 5, quorum: 3, expected: 5)
-const withDevice: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 3, quorum: 2, expected: 3)
-const tied: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 2, quorum: 2, expected: 2, favoured: Some(1))
+const weighted: Tally = Tally(votes: { 1: 3, 2: 1, 3: 1 }, total: 5, quorum: 3, expected: 5, tieBreaker: Off)
+const withDevice: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 3, quorum: 2, expected: 3, tieBreaker: Off)
+const tied: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 2, quorum: 2, expected: 2, tieBreaker: Lowest)
 
 scenario "disks count by their nodes' votes" on SavingReplicator {
   expect isQuorumOf(weighted, { 1 }) and not isQuorumOf(weighted, { 2, 3 })
