@@ -1,48 +1,29 @@
 import type { Random } from '../../../src/core/random.ts'
-
-type Values = Readonly<Record<string, string | number | boolean | undefined>>
-
-function given(values: Values): readonly (readonly [string, Values[string]])[] {
-  return Object.entries(values).filter(([, value]) => value !== undefined)
-}
-
-function tag(name: string, attributes: Values, ...inside: readonly string[]): string {
-  const head = [name, ...given(attributes).map(([key, value]) => `${key}="${value}"`)].join(' ')
-  return inside.join('') === '' ? `<${head}/>\n` : `<${head}>\n${inside.join('')}</${name}>\n`
-}
-
-function pairs(set: string, owner: string, values: Values): string {
-  const all = given(values).map(([name, value]) => tag('nvpair', { id: `${owner}-${name}`, name, value }))
-  return all.length === 0 ? '' : tag(set, { id: `${owner}-${set}` }, ...all)
-}
-
-const sorts = ['primitive', 'primitive', 'primitive', 'group', 'clone', 'promotable'] as const
-
-interface Resource {
-  readonly id: string
-  readonly sort: (typeof sorts)[number]
-  readonly primitives: readonly string[]
-}
-
-function isClone(sort: Resource['sort']): boolean {
-  return sort === 'clone' || sort === 'promotable'
-}
+import { RandomConstraints } from './random-constraints.ts'
+import { Draws, type DrawnResource, isClone, pairs, sorts, tag, type Values } from './random-draws.ts'
 
 /**
- * A random cluster and its events. The nodes and resources are fixed; their options and constraints are drawn again for each CIB. Unless
- * the Pacemaker to compare with is `recent`, it uses only features on which 2.1.5 and Pacemaker 3 agree.
+ * A random configuration. Its nodes and resources are fixed. Its options and constraints stay until `redraw`, and an operator's commands
+ * override them. Unless the Pacemaker to compare with is `recent`, it uses only features on which 2.1.5 and Pacemaker 3 agree.
  */
 export class RandomCluster {
   readonly nodes: readonly string[]
-  readonly #resources: readonly Resource[]
+  readonly resources: readonly DrawnResource[]
+  /** The operator's location constraints, by id. */
+  readonly locations = new Map<string, Values>()
+  /** The operator's options, attributes and meta-attributes, by the id of their owner. The cluster's is `options`. */
+  readonly #settings = new Map<string, Values>()
   readonly #random: Random
   readonly #recent: boolean
+  #draw = 0
+
   constructor(random: Random, recent: boolean) {
     this.#random = random
     this.#recent = recent
     this.nodes = Array.from({ length: random.between(2, 4) }, (_, i) => `n${i + 1}`)
-    this.#resources = [...'abcde'].slice(0, random.between(2, 5)).map(id => {
-      const sort = random.pick(sorts)
+    this.resources = [...'abcde'].slice(0, random.between(2, 5)).map(id => {
+      // The others depend on the first, often as on a database.
+      const sort = recent && id === 'a' && random.chance(0.4) ? 'promotable' : random.pick(sorts)
       const count = sort === 'group' || (recent && random.chance(0.25)) ? random.between(2, 3) : 1
       return {
         id,
@@ -52,85 +33,74 @@ export class RandomCluster {
     })
   }
 
-  cib(status: string): string {
+  /** Replaces all options and constraints at once, as loading another configuration does. */
+  redraw(): void {
+    this.#draw++
+  }
+
+  /** A value of `undefined` deletes the setting. */
+  set(owner: string, values: Values): void {
+    this.#settings.set(owner, { ...this.#settings.get(owner), ...values })
+  }
+
+  cib(status: string, quorate: boolean): string {
+    const draws = new Draws(this.#random.fork(this.#draw), this.#recent)
     const device = tag('primitive', { id: 'power', class: 'stonith', type: 'fence_dummy' })
     const configuration = [
-      tag('crm_config', {}, this.#options()),
-      tag('nodes', {}, ...this.nodes.map(name => this.#node(name))),
-      tag('resources', {}, device, ...this.#resources.map(resource => this.#resource(resource))),
+      tag('crm_config', {}, this.#options(draws)),
+      tag('nodes', {}, ...this.nodes.map(name => this.#node(draws, name))),
+      tag('resources', {}, device, ...this.resources.map(resource => this.#resource(draws, resource))),
       tag(
         'constraints',
         {},
-        ...this.#resources.flatMap((resource, at) => this.#constraints(resource, this.#resources.slice(0, at))),
+        ...new RandomConstraints(draws, this.nodes, this.resources).all(),
+        ...[...this.locations].map(([id, values]) => tag('rsc_location', { id, ...values })),
       ),
     ]
-    const versions = { 'validate-with': 'pacemaker-3.7', epoch: 1, num_updates: 0, admin_epoch: 0 }
-    const quorum = { 'have-quorum': !this.#random.chance(0.07), 'dc-uuid': 'n1' }
+    // Pacemaker 3 would spend most of its time on upgrading an older schema.
+    const versions = { 'validate-with': `pacemaker-${this.#recent ? '4.0' : '3.7'}`, epoch: 1, num_updates: 0, admin_epoch: 0 }
+    const quorum = { 'have-quorum': quorate, 'dc-uuid': 'n1' }
     return tag('cib', { ...versions, ...quorum }, tag('configuration', {}, ...configuration), status)
   }
 
-  /** Draws an event, as options of crm_simulate. */
-  drawEvent(): readonly string[] {
-    const { pick } = this.#random
-    const node = pick(this.nodes)
-    const failure = `--op-inject=${pick(pick(this.#resources).primitives)}_${pick(['monitor_10000', 'monitor_10000', 'start_0', 'stop_0'])}@${node}=${pick([1, 1, 7, 5])}`
-    return pick([
-      [],
-      [`--node-fail=${node}`],
-      [`--node-up=${node}`],
-      this.#recent ? [failure] : [],
-      ['--ticket-revoke=site'],
-    ])
+  #pairs(set: string, owner: string, drawn: Values): string {
+    return pairs(set, owner, { ...drawn, ...this.#settings.get(owner) })
   }
 
-  /** Changes some monitor results to "not running". */
-  withFailures(status: string): string {
-    return status.replace(/<lrm_rsc_op id="\w+_monitor_1\d+"[^>]*>/g, record =>
-      this.#random.chance(0.07) ? record.replace(/rc-code="\d+"/, 'rc-code="7"') : record,
-    )
-  }
-
-  #maybe<T>(probability: number, ...choices: readonly T[]): T | undefined {
-    return this.#random.chance(probability) ? this.#random.pick(choices) : undefined
-  }
-
-  #ifRecent<T>(probability: number, ...choices: readonly T[]): T | undefined {
-    return this.#maybe(this.#recent ? probability : 0, ...choices)
-  }
-
-  #options(): string {
-    return pairs('cluster_property_set', 'options', {
-      'stonith-enabled': this.#random.chance(0.7),
-      'no-quorum-policy': this.#maybe(0.5, 'ignore', 'freeze', 'demote'),
-      'placement-strategy': this.#ifRecent(0.15, 'utilization', 'balanced', 'minimal'),
-      'symmetric-cluster': this.#ifRecent(0.04, false),
+  #options(draws: Draws): string {
+    return this.#pairs('cluster_property_set', 'options', {
+      'stonith-enabled': draws.random.chance(0.7),
+      'no-quorum-policy': draws.maybe(0.5, 'ignore', 'freeze', 'demote'),
+      'placement-strategy': draws.ifRecent(0.15, 'utilization', 'balanced', 'minimal'),
+      'symmetric-cluster': draws.ifRecent(0.04, false),
     })
   }
 
-  #node(name: string): string {
-    const promotable = this.#resources
+  #node(draws: Draws, name: string): string {
+    const { between } = draws.random
+    const promotable = this.resources
       .filter(resource => resource.sort === 'promotable')
       .flatMap(resource => resource.primitives)
-    const promotionScores = Object.fromEntries(promotable.map(id => [`master-${id}`, this.#random.between(1, 1000)]))
-    const modes = { standby: this.#maybe(0.1, true), maintenance: this.#ifRecent(0.03, true) }
+    const promotionScores = Object.fromEntries(promotable.map(id => [`master-${id}`, between(1, 1000)]))
+    const modes = { standby: draws.maybe(0.1, true), maintenance: draws.ifRecent(0.03, true) }
     return tag(
       'node',
       { id: name, uname: name },
-      pairs('instance_attributes', name, { ...modes, rack: this.#random.between(1, 2), ...promotionScores }),
-      pairs('utilization', name, { cpu: this.#random.between(2, 8) }),
+      this.#pairs('instance_attributes', name, { ...modes, rack: between(1, 2), ...promotionScores }),
+      pairs('utilization', name, { cpu: between(2, 8) }),
     )
   }
 
-  #resource({ id, sort, primitives }: Resource): string {
-    const members = primitives.map(name => this.#primitive(name, sort))
+  #resource(draws: Draws, { id, sort, primitives }: DrawnResource): string {
+    const members = primitives.map(name => this.#primitive(draws, name, sort))
     if (sort === 'primitive') return members.join('')
-    if (sort === 'group') return tag('group', { id }, ...members)
-    const meta = pairs('meta_attributes', id, {
+    if (sort === 'group') return tag('group', { id }, this.#pairs('meta_attributes', id, {}), ...members)
+    const meta = this.#pairs('meta_attributes', id, {
       promotable: sort === 'promotable',
-      'clone-max': this.#ifRecent(0.3, 1, 2, 3),
-      interleave: this.#maybe(0.5, true),
-      notify: this.#maybe(0.2, true),
-      ordered: this.#maybe(0.1, true),
+      'clone-max': draws.ifRecent(0.3, 1, 2, 3),
+      interleave: draws.maybe(0.5, true),
+      notify: draws.maybe(0.2, true),
+      ordered: draws.maybe(0.1, true),
     })
     return tag(
       'clone',
@@ -140,90 +110,31 @@ export class RandomCluster {
     )
   }
 
-  #primitive(id: string, sort: Resource['sort']): string {
-    const meta = pairs('meta_attributes', id, {
+  #primitive(draws: Draws, id: string, sort: DrawnResource['sort']): string {
+    const meta = this.#pairs('meta_attributes', id, {
       // Without infinite stickiness 2.1.5 shuffles running clone instances, which later versions do not.
-      'resource-stickiness': this.#recent || !isClone(sort) ? this.#maybe(0.4, 1, 100, 1000) : 'INFINITY',
-      'migration-threshold': this.#maybe(0.2, 1, 2),
-      'target-role': this.#maybe(0.06, 'Stopped'),
-      'is-managed': this.#ifRecent(0.04, false),
-      'allow-migrate': this.#maybe(sort === 'primitive' ? 0.25 : 0, true),
-      'multiple-active': this.#ifRecent(0.1, 'block', 'stop_only', 'stop_unexpected'),
-      critical: this.#ifRecent(0.05, false),
-      priority: this.#maybe(0.1, 1, 10),
+      'resource-stickiness': this.#recent || !isClone(sort) ? draws.maybe(0.4, 1, 100, 1000) : 'INFINITY',
+      'migration-threshold': draws.maybe(0.2, 1, 2),
+      'target-role': draws.maybe(0.06, 'Stopped'),
+      'is-managed': draws.ifRecent(0.04, false),
+      'allow-migrate': draws.maybe(sort === 'primitive' ? 0.25 : 0, true),
+      'multiple-active': draws.ifRecent(0.1, 'block', 'stop_only', 'stop_unexpected'),
+      critical: draws.ifRecent(0.05, false),
+      priority: draws.maybe(0.1, 1, 10),
     })
-    const monitor = (interval: string, more: Values) =>
+    const monitor = (interval: string, more: Values): string =>
       tag('op', { id: `${id}-${interval}`, name: 'monitor', interval, ...more })
     const monitors = [
-      monitor('10s', { 'on-fail': this.#ifRecent(0.2, 'stop', 'block', 'standby', 'fence', 'ignore') }),
+      monitor('10s', { 'on-fail': draws.ifRecent(0.2, 'stop', 'block', 'standby', 'fence', 'ignore') }),
       ...(sort === 'promotable' ? [monitor('11s', { role: 'Promoted' })] : []),
     ]
     return tag(
       'primitive',
       { id, class: 'ocf', provider: 'pacemaker', type: sort === 'promotable' ? 'Stateful' : 'Dummy' },
       meta,
-      pairs('instance_attributes', id, { fake: this.#maybe(0.05, 'changed') }),
-      pairs('utilization', id, { cpu: this.#ifRecent(0.5, 1, 2, 3) }),
+      pairs('instance_attributes', id, { fake: draws.maybe(0.05, 'changed') }),
+      pairs('utilization', id, { cpu: draws.ifRecent(0.5, 1, 2, 3) }),
       tag('operations', {}, ...monitors),
     )
-  }
-
-  /** Constraints refer only to earlier resources, so that they form no cycles. */
-  #constraints(resource: Resource, earlier: readonly Resource[]): readonly string[] {
-    const { chance, pick } = this.#random
-    const { id } = resource
-    const locations = this.nodes
-      .filter(() => chance(this.#recent || !isClone(resource.sort) ? 0.25 : 0))
-      .map(node =>
-        tag('rsc_location', {
-          id: `${id}-on-${node}`,
-          rsc: id,
-          node,
-          score: pick([50, 500, -50, 'INFINITY', '-INFINITY']),
-        }),
-      )
-    const ticket = {
-      id: `${id}-site`,
-      rsc: id,
-      ticket: 'site',
-      'loss-policy': pick(['stop', 'demote', 'freeze', 'fence']),
-    }
-    return [
-      ...locations,
-      ...(chance(0.1) ? [tag('rsc_ticket', ticket)] : []),
-      ...earlier.filter(() => chance(0.25)).map(first => this.#order(first, resource)),
-      ...earlier.filter(() => chance(0.25)).map(primary => this.#colocation(resource, primary)),
-    ]
-  }
-
-  #order(first: Resource, next: Resource): string {
-    return tag('rsc_order', {
-      id: `${first.id}-then-${next.id}`,
-      first: this.#partOf(first),
-      then: this.#partOf(next),
-      'first-action': this.#maybe(first.sort === 'promotable' ? 0.6 : 0, 'promote'),
-      'then-action': this.#maybe(next.sort === 'promotable' ? 0.3 : 0, 'promote') ?? 'start',
-      kind: this.#maybe(0.2, 'Optional'),
-      symmetrical: this.#maybe(0.15, false),
-    })
-  }
-
-  #colocation(dependent: Resource, primary: Resource): string {
-    if (!this.#recent && (dependent.sort !== 'primitive' || primary.sort !== 'primitive')) return ''
-    const role = ({ sort }: Resource) =>
-      this.#maybe(sort === 'promotable' ? 0.6 : 0, 'Promoted', 'Promoted', 'Unpromoted')
-    return tag('rsc_colocation', {
-      id: `${dependent.id}-with-${primary.id}`,
-      rsc: this.#partOf(dependent),
-      'with-rsc': this.#partOf(primary),
-      'rsc-role': role(dependent),
-      'with-rsc-role': role(primary),
-      score: this.#ifRecent<string | number>(0.5, '-INFINITY', 200, -200) ?? 'INFINITY',
-      'node-attribute': this.#ifRecent(0.1, 'rack'),
-    })
-  }
-
-  #partOf({ id, sort, primitives }: Resource): string {
-    return this.#ifRecent(sort === 'group' ? 0.25 : 0, ...primitives) ?? id
   }
 }

@@ -1,87 +1,93 @@
-import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { random } from '../../../src/core/random.ts'
-import { decide } from '../../../src/policy/decide.ts'
+import { chosenRelease, obstacleToRelease } from '../../lab/hosts/release.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { actionsDecided, actionsIn, differences, rootOf } from './levels.ts'
+import { acceptedDifferences } from './random-accepted.ts'
 import { RandomCluster } from './random-cib.ts'
+import { type Comparison, compare, crmSimulate, shrink } from './random-compare.ts'
+import { Draws } from './random-draws.ts'
+import { type Scene, takeSteps } from './random-steps.ts'
 
 const suite = 'policy-random'
 
-/** A cluster boots, and is changed twice. */
-const steps = 3
+/** A cluster boots, and is changed four times. */
+const cibsPerSeed = 5
 
-interface StepResult {
-  readonly name: string
-  readonly looks: number
-  readonly lines: readonly string[]
-  /** crm_simulate's own graph cannot be executed, so it is no valid reference. */
-  readonly invalid: boolean
-}
+/** Shrinking takes about a hundred runs of crm_simulate, so further differences are kept as they were drawn. */
+const mostShrunk = Number(process.env.MUSTER_SHRINK ?? 10)
 
-/** Compares the scheduler with the installed crm_simulate on random CIBs. Both must schedule the same actions on the same nodes. */
+/** Compares the scheduler with crm_simulate on random CIBs. Both must schedule the same actions on the same nodes. */
 export async function policyRandom(): Promise<SuiteResult> {
-  const version = /\d+\.\d+\.\d+/.exec(spawnSync('crm_simulate', ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[0]
-  if (version === undefined) {
-    if (process.env.CI) throw new Error(`${suite} needs crm_simulate`)
-    return skipped(suite, 'crm_simulate is not installed')
-  }
+  const obstacle = obstacleToRelease(chosenRelease)
+  if (obstacle) return skipped(suite, obstacle)
+  const version = /\d+\.\d+\.\d+/.exec(crmSimulate(['--version']).stdout ?? '')?.[0]
+  if (version === undefined) return skipped(suite, 'crm_simulate is not installed')
   const first = Number(process.env.MUSTER_SEED ?? 1)
-  const seeds = Array.from({ length: Number(process.env.MUSTER_ROUNDS ?? 100) }, (_, i) => first + i)
+  const seeds = Array.from({ length: Number(process.env.MUSTER_ROUNDS ?? 60) }, (_, i) => first + i)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-policy-'))
-  const all = seeds.flatMap(seed => [...play(seed, Number.parseInt(version, 10) >= 3, folder)])
-  const played = all.filter(one => !one.invalid)
-  const leftOut = all
-    .filter(one => one.invalid)
-    .map(({ name }) => ({ name, reason: "crm_simulate's graph waits for an action that it does not have" }))
-  const failures = played.filter(one => one.lines.length > 0)
-  // The files are kept for inspection if anything differs.
-  if (failures.length + leftOut.length === 0) rmSync(folder, { recursive: true })
+  const failures: SuiteResult['failures'][number][] = []
+  const accepted = new Map<string, number>()
+  const leftOut: SuiteResult['leftOut'][number][] = []
+  let looks = 0
+  for (const seed of seeds)
+    for (const [step, found] of play(seed, Number.parseInt(version, 10) >= 3, folder).entries()) {
+      if (!found) {
+        leftOut.push({ name: `MUSTER_SEED=${seed}, step ${step}`, reason: 'crm_simulate crashed' })
+        continue
+      }
+      looks += found.theirs.size
+      if (found.lines.length === 0) continue
+      const rule = ruleFor(found, folder)
+      if (rule !== undefined) {
+        accepted.set(rule, (accepted.get(rule) ?? 0) + 1)
+        continue
+      }
+      const { input, lines } = failures.length < mostShrunk ? shrink(found, one => isUnexplained(one, folder), folder) : found
+      const file = path.join(folder, `${seed}-${step}.xml`)
+      writeFileSync(file, input)
+      failures.push({ name: `MUSTER_SEED=${seed}: ${file}`, lines })
+    }
+  if (failures.length === 0) rmSync(folder, { recursive: true })
+  const played = seeds.length * cibsPerSeed - leftOut.length
   return {
     suite,
-    played: played.length,
-    matched: played.length - failures.length,
+    played,
+    matched: played - failures.length,
     failures,
     leftOut,
-    looks: played.reduce((sum, one) => sum + one.looks, 0),
-    told: [`beside crm_simulate ${version}, seeds ${first} to ${seeds.at(-1)}`],
+    looks,
+    told: [
+      `beside crm_simulate ${version}, seeds ${first} to ${seeds.at(-1)}`,
+      ...[...accepted].map(([rule, count]) => `accepted ${count}: ${rule}`),
+    ],
   }
+}
+
+function ruleFor(found: Comparison, folder: string): string | undefined {
+  return acceptedDifferences.find(one => one.recognises(found, folder))?.name
+}
+
+function isUnexplained(found: Comparison, folder: string): boolean {
+  return found.lines.length > 0 && ruleFor(found, folder) === undefined
 }
 
 /** Runs the steps of one seed. Each CIB has the status that crm_simulate produced from the previous one. */
-function* play(seed: number, recent: boolean, folder: string): Generator<StepResult> {
-  const cluster = new RandomCluster(random(seed), recent)
+export function play(seed: number, recent: boolean, folder: string): readonly (Comparison | undefined)[] {
+  const draws = new Draws(random(seed), recent)
+  const cluster = new RandomCluster(draws.random, recent)
   let status = '<status/>'
-  for (let step = 0; step < steps; step++) {
-    const file = (kind: string) => path.join(folder, `${seed}-${step}.${kind}.xml`)
-    const read = (kind: string) => readFileSync(file(kind), 'utf8')
-    writeFileSync(file('drawn'), cluster.cib(cluster.withFailures(status)))
-    const events =
-      step > 0 ? cluster.drawEvent() : ['--ticket-grant=site', ...cluster.nodes.map(node => `--node-up=${node}`)]
-    const saved = ['input', 'graph', 'output'].map(kind => `--save-${kind}=${file(kind)}`)
-    const { stderr } = spawnSync('crm_simulate', ['-SQ', '-x', file('drawn'), ...events, ...saved], {
-      env: { ...process.env, CIB_shadow_dir: folder },
-    })
-    if (!existsSync(file('graph'))) throw new Error(`crm_simulate made no graph of ${file('drawn')}: ${stderr}`)
-    const wanted = actionsIn(read('graph'))
-    const lines = differences(wanted, actionsDecided(decide(rootOf(read('input')), Math.floor(Date.now() / 1000))))
-    yield {
-      name: `MUSTER_SEED=${seed}: ${file('input')}`,
-      looks: wanted.length,
-      lines,
-      invalid: lines.length > 0 && hasDanglingTrigger(read('graph')),
-    }
-    status = /<status>.*<\/status>/s.exec(read(existsSync(file('output')) ? 'output' : 'input'))?.[0] ?? status
+  return Array.from({ length: cibsPerSeed }, (_, step) => {
+    const scene: Scene = { cluster, status, events: [] }
+    if (step > 0) takeSteps(scene, draws)
+    else scene.events.push('--ticket-grant=site', ...cluster.nodes.map(node => `--node-up=${node}`))
+    const found = compare(cluster.cib(scene.status, !draws.random.chance(0.07)), scene.events, folder)
+    if (found === 'refused') throw new Error(`crm_simulate refuses ${folder}/drawn.xml, with ${scene.events.join(' ')}`)
+    if (found === 'crashed') return undefined
+    status = /<status>.*<\/status>/s.exec(found.output ?? found.input)?.[0] ?? status
     // crm_simulate records that it cancelled a monitor; a cluster deletes the monitor's record.
     status = status.replace(/<lrm_rsc_op [^>]*operation="cancel"[^>]*>/g, '')
-  }
-}
-
-function hasDanglingTrigger(graph: string): boolean {
-  const ids = (holder: string) =>
-    [...graph.matchAll(new RegExp(`<${holder}>\\s*<\\w+ id="(\\d+)"`, 'g'))].map(found => found[1])
-  const present = new Set(ids('action_set'))
-  return ids('trigger').some(id => !present.has(id))
+    return found
+  })
 }

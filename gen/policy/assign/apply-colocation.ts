@@ -389,15 +389,20 @@ export function applyRoleToNodeScores(
   return replaceScores(given2, r, scores, c.name)
 }
 
-/** The score of an instance, or of its first member, on its assigned node. */
+/**
+ * The score of an instance, or of its first member, on its assigned node. An unmanaged one stays there whatever its own score is, so
+ * it passes on only that of the node.
+ */
 export function scoreOnAssignedNode(work: SchedulerState, i: number): number {
   let r: number = i
-  for (let turn = 0; size(itemAt(work.resources, r, '242:9').members) !== 0; turn++) {
-    round(turn, 10, '242:3')
-    r = itemAt(itemAt(work.resources, r, '242:57').members, 0, '242:57')
+  for (let turn = 0; size(itemAt(work.resources, r, '243:9').members) !== 0; turn++) {
+    round(turn, 10, '243:3')
+    r = itemAt(itemAt(work.resources, r, '243:57').members, 0, '243:57')
   }
-  const h = itemAt(work.resources, r, '243:16').place
-  if (h !== null) return itemAt(itemAt(work.resources, r, '244:16').scores, h, '244:16') ?? 0
+  const h = itemAt(work.resources, r, '244:16').place
+  if (h !== null) return itemAt(work.resources, r, '245:19').managed
+    ? itemAt(itemAt(work.resources, r, '245:50').scores, h, '245:50') ?? 0
+    : itemAt(work.hosts, h, '245:88').score
   return 0
 }
 
@@ -421,10 +426,10 @@ export function applyRoleToPriority(
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '256:3'), {
-        priority: other === null ? delta : plus(itemAt(work.resources, r, '256:71').priority, delta),
+      alter(itemAt(work.resources, r, '257:3'), {
+        priority: other === null ? delta : plus(itemAt(work.resources, r, '257:71').priority, delta),
       }),
-      '256:3',
+      '257:3',
     ),
   })
   return ColocationResult$({ work, delta })
@@ -446,7 +451,7 @@ export function partnerInstance(
       return first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => sameAttribute(itemAt(work.hosts, h, '273:29'), itemAt(work.hosts, p, '273:44'), attribute) &&
+            h => sameAttribute(itemAt(work.hosts, h, '274:29'), itemAt(work.hosts, p, '274:44'), attribute) &&
               instanceAt(work, clone, h, role, false) !== null
           ).map(h => instanceAt(work, clone, h, role, false) ?? r),
         ),

@@ -1,11 +1,13 @@
 // Written by `npm run gen` from spec/policy/assign/utilization.mu. Do not edit.
 
 import {
+  concat,
   emptyMap,
   emptySet,
   first,
   get,
   has,
+  includes,
   indices,
   negate,
   pairs,
@@ -40,7 +42,8 @@ const file = 'spec/policy/assign/utilization.mu'
 const { int, itemAt, nested } = partialOps(file)
 
 /**
- * If no node can hold the resource with all that are colocated with it, `node` is the node with the most free capacity.
+ * If no node can hold the resource with all that are colocated with it, `node` is the node with the most free capacity. Its current
+ * node wins a tie.
  */
 export type CapacityResult = Rec & { readonly work: SchedulerState; /** node */ readonly host: number | null }
 
@@ -65,33 +68,37 @@ export function banInsufficientCapacity(given2: SchedulerState, r: number): Capa
   if (given2.options.placement === 'ByScore') {
     return CapacityResult$({ work: given2, host: null })
   }
-  const scores = itemAt(given2.resources, r, '19:16').scores
+  const scores = itemAt(given2.resources, r, '20:16').scores
   const usable = new List<number>(
     indices(given2.hosts).items.filter(
-      h => available(itemAt(given2.hosts, h, '20:65')) && (itemAt(scores, h, '20:85') ?? -1) >= 0
+      h => available(itemAt(given2.hosts, h, '21:65')) && (itemAt(scores, h, '21:85') ?? -1) >= 0
     ),
   )
   const combined = totalUtilization(given2, colocatedResources(given2, r, r, emptySet<number>()))
-  const anyFits = usable.items.some(h2 => hasCapacity(itemAt(given2.hosts, h2, '22:49').free, combined))
-  const wanted = anyFits ? combined : itemAt(given2.resources, r, '23:46').uses
+  const anyFits = usable.items.some(h2 => hasCapacity(itemAt(given2.hosts, h2, '23:49').free, combined))
+  const wanted = anyFits ? combined : itemAt(given2.resources, r, '24:46').uses
   let work: SchedulerState = given2
   for (const h3 of usable.items) {
-    if (!hasCapacity(itemAt(given2.hosts, h3, '26:24').free, wanted)) {
+    if (!hasCapacity(itemAt(given2.hosts, h3, '27:24').free, wanted)) {
       work = addScore(work, r, h3, negate(infinity), 'there is no room for it')
     }
   }
   if (anyFits) {
     return CapacityResult$({ work, host: null })
   }
+  const roomiest = new List<number>(
+    usable.items.filter(
+      h4 => !usable.items.some(
+        o => hasMoreCapacity(itemAt(given2.hosts, o, '32:75'), itemAt(given2.hosts, h4, '32:91'))
+      )
+    ),
+  )
   return CapacityResult$({
     work,
     host: first(
-      new List<number>(
-        usable.items.filter(
-          h4 => !usable.items.some(
-            o => hasMoreCapacity(itemAt(given2.hosts, o, '33:74'), itemAt(given2.hosts, h4, '33:90'))
-          )
-        ),
+      concat(
+        new List<number>(roomiest.items.filter(h5 => includes(itemAt(given2.resources, r, '33:81').active, h5))),
+        roomiest,
       ),
     ),
   })
@@ -115,42 +122,42 @@ export function colocatedResources(
       }
       let all: SortedSet<number> = union(seen, setOf<number>([r]))
       if (runsOnOneNode(work, r)) {
-        for (const m of itemAt(work.resources, r, '45:14').members.items) {
+        for (const m of itemAt(work.resources, r, '44:14').members.items) {
           all = colocatedResources(work, m, origin, all)
         }
         return all
       }
       for (const i of thisWithColocations(work, r).items) {
-        const c = itemAt(work.colocations, i, '49:13')
+        const c = itemAt(work.colocations, i, '48:13')
         if (c.primary !== origin && isBinding(work, c)) {
           all = colocatedResources(work, c.primary, origin, all)
         }
       }
       for (const i2 of withThisColocations(work, r).items) {
-        const c2 = itemAt(work.colocations, i2, '55:13')
-        const anyInstance = itemAt(work.resources, r, '57:23').sort === 'Clone' &&
-          itemAt(work.resources, c2.dependent, '57:62').sort !== 'Clone'
+        const c2 = itemAt(work.colocations, i2, '54:13')
+        const anyInstance = itemAt(work.resources, r, '56:23').sort === 'Clone' &&
+          itemAt(work.resources, c2.dependent, '56:62').sort !== 'Clone'
         if (c2.dependent !== origin && !anyInstance && isBinding(work, c2)) {
           all = colocatedResources(work, c2.dependent, origin, all)
         }
       }
       return all
     },
-    '41:1',
+    '40:1',
   )
 }
 
 /** Whether `r` is a group whose members run on one node. */
 export function runsOnOneNode(work: SchedulerState, r: number): boolean {
-  return itemAt(work.resources, r, '67:3').sort === 'Group' &&
-    (colocated(work, r) || itemAt(work.resources, r, '67:65').parent !== null)
+  return itemAt(work.resources, r, '66:3').sort === 'Group' &&
+    (colocated(work, r) || itemAt(work.resources, r, '66:65').parent !== null)
 }
 
 /** Whether a colocation is mandatory and applies to the next roles of both resources. */
 export function isBinding(work: SchedulerState, c: ResolvedColocation): boolean {
   return c.score >= infinity &&
-    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '72:59').next) &&
-    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '73:55').next)
+    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '71:59').next) &&
+    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '72:55').next)
 }
 
 /** The total utilization of those resources that are not yet assigned. */
@@ -174,7 +181,7 @@ export function addUtilization(
 ): SortedMap<string, number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '85:18')
+      const resource = itemAt(work.resources, r, '84:18')
       if (resource.assigned) {
         return before2
       }
@@ -182,7 +189,7 @@ export function addUtilization(
       const it = resource.sort
       if (it === 'Primitive') {
         for (const [attribute, amount] of pairs(resource.uses)) {
-          sum2 = put(sum2, attribute, int((get(sum2, attribute) ?? 0) + amount, '91:27'))
+          sum2 = put(sum2, attribute, int((get(sum2, attribute) ?? 0) + amount, '90:27'))
         }
       } else if (it === 'Group') {
         for (const m of (runsOnOneNode(work, r) ? resource.members : take(resource.members, 1)).items) {
@@ -199,7 +206,7 @@ export function addUtilization(
       } else {
         const linkedGroups = new List<number>(
           resource.members.items.filter(
-            i => itemAt(work.resources, i, '105:73').members.items.some(m2 => has(all, m2))
+            i => itemAt(work.resources, i, '104:73').members.items.some(m2 => has(all, m2))
           ),
         )
         for (const i2 of linkedGroups.items) {
@@ -215,7 +222,7 @@ export function addUtilization(
       }
       return sum2
     },
-    '84:1',
+    '83:1',
   )
 }
 

@@ -5,6 +5,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker } from '../../../src/core/value.ts'
 import { latestAction } from '../../policy/actions/actions.ts'
+import { makeRequired } from '../../policy/graph/action-updates.ts'
 import { type SchedulerState, SchedulerStateShape, type Task } from '../../policy/state.ts'
 import { cloneIn, containers } from '../../policy/unpack/replicas.ts'
 
@@ -55,12 +56,12 @@ export function taskCompletedBy(task: Task): Task {
 
 /** The task of member `r` that corresponds to a task of its parent. */
 export function ownTask(work: SchedulerState, r: number, task: Task): Task {
-  return size(itemAt(work.resources, r, '23:6').members) === 0 ? taskCompletedBy(task) : task
+  return size(itemAt(work.resources, r, '24:6').members) === 0 ? taskCompletedBy(task) : task
 }
 
 /** The flags stored in the action itself. */
 export function storedFlags(work: SchedulerState, a: number): ActionFlags {
-  const action = itemAt(work.actions, a, '27:16')
+  const action = itemAt(work.actions, a, '28:16')
   return ActionFlags$({ optional: action.optional, runnable: action.runnable, migratable: action.migratable })
 }
 
@@ -68,44 +69,41 @@ export function storedFlags(work: SchedulerState, a: number): ActionFlags {
 export function effectiveFlags(work: SchedulerState, a: number, node: number | null): FlagsResult {
   return nested(
     () => {
-      const r = itemAt(work.actions, a, '32:82').resource
+      const r = itemAt(work.actions, a, '33:82').resource
       if (r === null) return FlagsResult$({ work, flags: storedFlags(work, a) })
-      const it = itemAt(work.resources, r, '34:20').sort
+      const it = itemAt(work.resources, r, '35:20').sort
       if (it === 'Primitive') return FlagsResult$({ work, flags: storedFlags(work, a) })
       if (it === 'Group') return groupFlags(work, a, r, node)
-      if (it === 'Clone') return cloneFlags(work, a, itemAt(work.resources, r, '37:34').members, node)
+      if (it === 'Clone') return cloneFlags(work, a, itemAt(work.resources, r, '38:34').members, node)
       return cloneFlags(work, a, performingInstances(work, a, r), node)
     },
-    '32:1',
+    '33:1',
   )
 }
 
 /**
  * A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
- * if it marks completion and a member's action is unrunnable.
+ * if it marks completion and a member's action is unrunnable. An action that becomes required is queued, so that the group's clone
+ * follows it.
  */
 export function groupFlags(given2: SchedulerState, a: number, r: number, node: number | null): FlagsResult {
   let work: SchedulerState = given2
-  const task = itemAt(work.actions, a, '46:14').task
+  const task = itemAt(work.actions, a, '48:14').task
   let flags: ActionFlags = ActionFlags$({ optional: true, runnable: true, migratable: false })
-  for (const m of itemAt(work.resources, r, '48:12').members.items) {
+  for (const m of itemAt(work.resources, r, '50:12').members.items) {
     const own = ownTask(work, m, task)
     const b = latestAction(work, m, own, node)
     if (b !== null) {
-      const action = itemAt(work.actions, b, '52:22')
+      const action = itemAt(work.actions, b, '54:22')
       if (!action.optional) {
         flags = alter(flags, { optional: false })
-        if (itemAt(work.actions, a, '55:14').optional) {
-          work = alter(work, {
-            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '55:41'), { optional: false }), '55:41'),
-          })
-        }
+        work = makeRequired(work, a, a)
       }
       if (own !== task && flags.runnable && !action.runnable) {
         flags = alter(flags, { runnable: false })
-        if (itemAt(work.actions, a, '59:14').runnable) {
+        if (itemAt(work.actions, a, '61:14').runnable) {
           work = alter(work, {
-            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '59:41'), { runnable: false }), '59:41'),
+            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '61:41'), { runnable: false }), '61:41'),
           })
         }
       }
@@ -122,11 +120,11 @@ export function groupFlags(given2: SchedulerState, a: number, r: number, node: n
  * The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
  */
 export function performingInstances(work: SchedulerState, a: number, bundle: number): List<number> {
-  const task = taskCompletedBy(itemAt(work.actions, a, '72:30').task)
+  const task = taskCompletedBy(itemAt(work.actions, a, '74:30').task)
   const clone = cloneIn(work, bundle)
   if (clone !== null) {
     if (task !== 'Start' && task !== 'Stop') {
-      return itemAt(work.resources, clone, '74:57').members
+      return itemAt(work.resources, clone, '76:57').members
     }
   }
   {
@@ -139,12 +137,12 @@ export function cloneFlags(given2: SchedulerState, a: number, members: List<numb
   return nested(
     () => {
       let work: SchedulerState = given2
-      const action = itemAt(work.actions, a, '82:16')
-      const task = ownTask(work, itemAt(members, 0, '83:28'), action.key.about ?? action.task)
+      const action = itemAt(work.actions, a, '84:16')
+      const task = ownTask(work, itemAt(members, 0, '85:28'), action.key.about ?? action.task)
       let anyRunnable: boolean = false as boolean
       let optional: boolean = true as boolean
       for (const i of members.items) {
-        const at2: number | null = (size(itemAt(work.resources, i, '87:17').members) === 0
+        const at2: number | null = (size(itemAt(work.resources, i, '89:17').members) === 0
           ? node
           : null) as number | null
         const b = latestAction(work, i, task, at2)
@@ -153,31 +151,31 @@ export function cloneFlags(given2: SchedulerState, a: number, members: List<numb
           work = effective.work
           if (!effective.flags.optional) {
             optional = false as boolean
-            if (itemAt(work.actions, a, '93:12').optional) {
+            if (itemAt(work.actions, a, '95:12').optional) {
               work = alter(work, {
                 actions: replaceAt(
                   work.actions,
                   a,
-                  alter(itemAt(work.actions, a, '93:39'), { optional: false }),
-                  '93:39',
+                  alter(itemAt(work.actions, a, '95:39'), { optional: false }),
+                  '95:39',
                 ),
               })
             }
           }
           anyRunnable = anyRunnable || effective.flags.runnable
-          if (anyRunnable && !optional && itemAt(work.resources, i, '97:43').sort === 'Primitive') {
+          if (anyRunnable && !optional && itemAt(work.resources, i, '99:43').sort === 'Primitive') {
             return FlagsResult$({ work, flags: ActionFlags$({ optional: false, runnable: true, migratable: false }) })
           }
         } else {}
       }
-      if (!anyRunnable && node === null && itemAt(work.actions, a, '102:43').runnable) {
+      if (!anyRunnable && node === null && itemAt(work.actions, a, '104:43').runnable) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '103:5'), { runnable: false }), '103:5'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '105:5'), { runnable: false }), '105:5'),
         })
       }
       return FlagsResult$({ work, flags: ActionFlags$({ optional, runnable: anyRunnable, migratable: false }) })
     },
-    '80:1',
+    '82:1',
   )
 }
 
@@ -187,11 +185,11 @@ export function cloneFlags(given2: SchedulerState, a: number, members: List<numb
 export function flagsForOrdering(work: SchedulerState, a: number, node: number | null): FlagsResult {
   const all = effectiveFlags(work, a, null)
   const clone: boolean = given(
-    itemAt(work.actions, a, '111:21').resource,
+    itemAt(work.actions, a, '113:21').resource,
     it =>
       it !== null
-        ? itemAt(work.resources, it, '112:16').sort === 'Clone' ||
-            itemAt(work.resources, it, '112:54').sort === 'Bundle'
+        ? itemAt(work.resources, it, '114:16').sort === 'Clone' ||
+            itemAt(work.resources, it, '114:54').sort === 'Bundle'
         : false,
   )
   if (node === null || !clone) {

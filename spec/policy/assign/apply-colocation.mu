@@ -236,12 +236,13 @@ fn applyRoleToNodeScores(given: SchedulerState, r: int, clone: int, c: ResolvedC
   return replaceScores(given, r, scores, c.name)
 }
 
-/// The score of an instance, or of its first member, on its assigned node.
+/// The score of an instance, or of its first member, on its assigned node. An unmanaged one stays there whatever its own score is, so
+/// it passes on only that of the node.
 fn scoreOnAssignedNode(work: SchedulerState, i: int): int {
   var r = i
   while work.resources[r].members != [] limit 10 { r := work.resources[r].members[0] }
   return match work.resources[r].assignedNode {
-    Some(h) => work.resources[r].scores[h] ?? 0
+    Some(h) => if work.resources[r].managed then work.resources[r].scores[h] ?? 0 else work.nodes[h].score
     None => 0
   }
 }

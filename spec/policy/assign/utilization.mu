@@ -9,7 +9,8 @@ use policy/unpack/resources: colocated
 use policy/scores: infinity
 use policy/state: ResolvedColocation, SchedulerState, available, unknown
 
-/// If no node can hold the resource with all that are colocated with it, `node` is the node with the most free capacity.
+/// If no node can hold the resource with all that are colocated with it, `node` is the node with the most free capacity. Its current
+/// node wins a tie.
 type CapacityResult as "Room" = { work: SchedulerState, node as "host": int? }
 
 /// Bans a resource from the nodes that cannot hold it together with its mandatory colocations. If no node can, it is banned only
@@ -28,10 +29,8 @@ fn banInsufficientCapacity(given: SchedulerState, r: int): CapacityResult {
     }
   }
   if anyFits { return CapacityResult(work: work, node: None) }
-  return CapacityResult(
-    work: work,
-    node: first([h for h in usable where no o in usable: hasMoreCapacity(given.nodes[o], given.nodes[h])])
-  )
+  let roomiest = [h for h in usable where no o in usable: hasMoreCapacity(given.nodes[o], given.nodes[h])]
+  return CapacityResult(work: work, node: first([h for h in roomiest where h in given.resources[r].active] + roomiest))
 }
 
 fn hasCapacity(free: map<text, int>, wanted: map<text, int>): bool =

@@ -2,6 +2,7 @@
 /// these flags: as in Pacemaker, a group has started only if all its members can start, and a clone if any instance can.
 
 use policy/actions/actions: latestAction
+use policy/graph/action-updates: makeRequired
 use policy/unpack/replicas: cloneIn, containers
 use policy/state: Task, SchedulerState
 
@@ -40,7 +41,8 @@ fn effectiveFlags(work: SchedulerState, a: int, node: int?): FlagsResult = match
 }
 
 /// A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
-/// if it marks completion and a member's action is unrunnable.
+/// if it marks completion and a member's action is unrunnable. An action that becomes required is queued, so that the group's clone
+/// follows it.
 fn groupFlags(given: SchedulerState, a: int, r: int, node: int?): FlagsResult {
   var work = given
   let task = work.actions[a].task
@@ -52,7 +54,7 @@ fn groupFlags(given: SchedulerState, a: int, r: int, node: int?): FlagsResult {
         let action = work.actions[b]
         if not action.optional {
           flags.optional := false
-          if work.actions[a].optional { work.actions[a].optional := false }
+          work := makeRequired(work, a, a)
         }
         if own != task and flags.runnable and not action.runnable {
           flags.runnable := false
