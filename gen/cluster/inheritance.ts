@@ -23,6 +23,7 @@ import { type Inherited, InheritedShape } from '../cluster/messages.ts'
 import { type Instance, InstanceShape, type Job, JobShape } from '../cluster/outcomes.ts'
 import { type ResetUnproven, ResetUnprovenShape } from '../cluster/rejoining.ts'
 import { $hashes } from '../hashes.ts'
+import type { Cib } from '../policy/cib.ts'
 import { taskMigrateFrom, taskMigrateTo, taskPromote, taskStart } from '../policy/ocf.ts'
 
 /**
@@ -168,11 +169,19 @@ export function verdictOnFolder(
 }
 
 /**
+ * Whether a successor supplies this CIB if its ring has none. Otherwise that is left to the operator. But resources outlive a damaged
+ * folder, and a site that waited could not stop them before another site takes over their ticket.
+ */
+export function keepsCibInMemory(cib: Cib): boolean {
+  return cib.constraints.items.some(c => c.kind === 'Needs' || c.kind === 'Unowned')
+}
+
+/**
  * How long a daemon stays away from the ring if its predecessor halted `since` ago. Otherwise it could return before the others have
  * fenced it, and hold up their transitions again and again.
  */
 export function absenceLeft(since: number, nodes: number): number {
-  return nodes > 1 ? Math.max(0, int(absenceAfterHalt - since, '89:83')) : 0
+  return nodes > 1 ? Math.max(0, int(absenceAfterHalt - since, '94:83')) : 0
 }
 
 export interface InheritanceConfig {}
@@ -245,10 +254,10 @@ const settings: Settings<InheritanceConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 47, column: 8, text: 'lastStart != EarlierBoot or sameBoot' },
-  /* 1 */ { kind: 'if', file, line: 48, column: 8, text: 'finishedStart != starts' },
-  /* 2 */ { kind: 'if', file, line: 50, column: 8, text: 'active != {}' },
-  /* 3 */ { kind: 'if', file, line: 56, column: 8, text: 'instances != {}' },
+  /* 0 */ { kind: 'if', file, line: 48, column: 8, text: 'lastStart != EarlierBoot or sameBoot' },
+  /* 1 */ { kind: 'if', file, line: 49, column: 8, text: 'finishedStart != starts' },
+  /* 2 */ { kind: 'if', file, line: 51, column: 8, text: 'active != {}' },
+  /* 3 */ { kind: 'if', file, line: 57, column: 8, text: 'instances != {}' },
 ]
 
 const rules: Rules<InheritanceConfig, InheritanceState> = {

@@ -15,6 +15,8 @@ export interface Records {
   /** The parsed record, or `undefined` if it is missing. One that cannot be read counts as missing, and is logged with its `consequence`. */
   readonly load: <T>(name: string, parse: (text: string) => T, consequence: string) => T | undefined
   readonly write: (name: string, text: string) => void
+  /** For a record that matters only in this boot, and has no file. */
+  readonly hold: (name: string, text: string) => void
   /** For a record whose file has a format of its own. This one writes to memory. */
   readonly keep: (name: string, text: string) => void
   /** This one writes to the state folder, and repeats the work until it succeeds. */
@@ -77,9 +79,13 @@ export function openRecords(
     })
   }
 
-  function write(name: string, text: string): void {
+  function hold(name: string, text: string): void {
     inMemory.add(name)
     keep(name, text)
+  }
+
+  function write(name: string, text: string): void {
+    hold(name, text)
     store(name, function* (file) {
       // An older record might claim too much, so it must not outlast a slow or failed write.
       yield ['remove', file]
@@ -100,6 +106,7 @@ export function openRecords(
     memory,
     load,
     write,
+    hold,
     keep,
     store,
     close,

@@ -44,6 +44,7 @@ import { revisionLog } from './revisions.ts'
 import { roleConfirmations } from './role-confirmations.ts'
 import { safeguards } from './safeguards.ts'
 import { sbdNodes } from './sbd-nodes.ts'
+import { siteCib } from './site-cib.ts'
 import { siteRequests } from './site-requests.ts'
 import { storageChecks } from './storage.ts'
 import { ticketRequests } from './tickets/requests.ts'
@@ -161,6 +162,7 @@ export function createResources(options: ResourcesOptions): Resources {
 
   const reports: readonly Listener[] = [
     currentCib(options.folder, context, requests.editor.current),
+    siteCib(records, context, requests.ask),
     departureRecorder(options.folder, controller, context),
     revisionLog(options.folder, context),
     actions,

@@ -149,3 +149,9 @@ test.each(['suspend', 'stall'])('a node that is paused during a plan does not ha
   const faults = trial.faults.map(one => (one.kind === 'pause' ? { ...one, action } : one))
   expect((await play(trial, faults)).property).toBeUndefined()
 })
+
+test('a site whose folder is damaged while it is cut off still gives up its ticket', async () => {
+  const { property, log } = await play(keptTrial('site-without-cib', spec))
+  expect(property).toBeUndefined()
+  expect(log).toMatch(/the CIB from before the restart is loaded.*a1: \[is off.*b1: \[shop is active/s)
+})
