@@ -94,6 +94,7 @@ import {
   withoutWaitingStarts,
 } from '../cluster/ticket-loss.ts'
 import {
+  correctedPlansProtocol,
   deadManProtocol,
   deviceMoveProtocol,
   gateProtocol,
@@ -108,6 +109,7 @@ import type { Cib } from '../policy/cib.ts'
 import { taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart } from '../policy/ocf.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
 import type { SchedulerState } from '../policy/state.ts'
+import type { NameValueSet, Rule, Value } from '../policy/values.ts'
 
 /**
  * Decides what a cluster does next. `planTransition` takes the replica and what is in flight, and returns the steps of a transition,
@@ -253,6 +255,8 @@ const TransitionPlan$ = maker<TransitionPlan>(
 )
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const PseudoAction$ = maker<StepCommand>('kind')
+const Known$ = maker<Rule>('kind', 'holds')
+const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 
 /** The input for a cluster in which nothing is in flight or in doubt. */
 export function idleInput(cib: Cib): PlanInput {
@@ -447,9 +451,20 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '214:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '215:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '215:37'), history), '215:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '216:37'), history), '216:5'),
+    })
+  }
+  if (input2.protocol < correctedPlansProtocol) {
+    cib2 = alter(cib2, {
+      settings: append(
+        cib2.settings,
+        NameValueSet$({
+          rule: Known$({ kind: 'Known', holds: true }),
+          values: mapOf<string, Value>([['#former-plans', booleanValue(true)]]),
+        }),
+      ),
     })
   }
   if (input2.protocol < gateProtocol) {

@@ -8,6 +8,7 @@ use policy/cib: Cib
 use policy/ocf: taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart
 use policy/scheduler: Transition
 use policy/state: SchedulerState
+use policy/values: NameValueSet
 use cluster/cleanup: hidesFailure, withoutCleanedUp
 use cluster/gate/memory: GateMemory, emptyMemory
 use cluster/gate/roles: RoleTable
@@ -33,8 +34,8 @@ use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fences
   probedResource, promotingAfterDemotions, promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
-use cluster/versions: openProbesProtocol, successorsProtocol, deadManProtocol, deviceMoveProtocol, gateProtocol,
-  protocolVersion, rivalsProtocol, rolesProtocol, unfencingProtocol
+use cluster/versions: correctedPlansProtocol, openProbesProtocol, successorsProtocol, deadManProtocol,
+  deviceMoveProtocol, gateProtocol, protocolVersion, rivalsProtocol, rolesProtocol, unfencingProtocol
 
 /// - `cluster`: the replica, with the transient attributes.
 /// - `earlier`: the unfinished steps of the aborted transition.
@@ -213,6 +214,13 @@ fn schedulerInput(inout cib: Cib, input: PlanInput) {
   for h in hostsAmong(input.cluster, input.rebooting) {
     let history = withTransientValue(nodeHistoryOf(cib.nodes[h]), "standby", Some(booleanValue(true)))
     cib.nodes[h] := withNodeHistory(cib.nodes[h], history)
+  }
+  // A member of an earlier release must get the same plan.
+  if input.protocol < correctedPlansProtocol {
+    cib.settings := append(
+      cib.settings,
+      NameValueSet(rule: Known(true), values: { "#former-plans": booleanValue(true) })
+    )
   }
   if input.protocol < gateProtocol { return }
   // Without quorum, neither does a node that the quorate partition would not fence.

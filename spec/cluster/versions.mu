@@ -61,6 +61,9 @@ const oneReportProtocol: int = 11
 const doubtedLeasesProtocol: int = 11
 /// From this version on, a resource waits for its probe on a satellite that is in its grace period.
 const openProbesProtocol: int = 11
+/// From this version on, the scheduler has the corrections that `formerPlans` of policy/state switches off, and the probe of a clone
+/// that has all its promoted instances causes no further plan.
+const correctedPlansProtocol: int = 11
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

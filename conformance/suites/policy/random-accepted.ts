@@ -3,7 +3,9 @@
  * manual's page on the scheduler lists the same.
  */
 
+import { promoted } from '../../../gen/policy/state.ts'
 import { printXml, type Tag } from '../../../src/formats/cib/print-xml.ts'
+import { childrenOf, within } from '../../../src/formats/cib/xml.ts'
 import { rootOf } from './levels.ts'
 import { type Comparison, compare } from './random-compare.ts'
 
@@ -22,16 +24,51 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   {
     // Pacemaker has since corrected this, and then demotes the same instances as Muster.
     name: 'Pacemaker 3.0.0 ignores the node-attribute of a colocation between two roles',
-    recognises: ({ input }, folder) => input.includes('node-attribute') && agrees(input, withoutRoleAttribute, folder),
+    recognises: ({ input }, folder) => agrees(input, withoutRoleAttribute, folder),
+  },
+  {
+    // Both agree once the member's colocations are its group's. Muster stops only what a colocation forbids.
+    name: 'Pacemaker drops colocations of a group if a member has its own',
+    recognises: ({ input }, folder) => agrees(input, withGroupsForMembers(input), folder),
+  },
+  {
+    // The monitor for the wrong role fails, and the healthy instance is recovered once it is managed again.
+    name: 'Pacemaker changes the monitor of an unmanaged promoted instance without quorum',
+    recognises: ({ decision: { work }, lines }) =>
+      !work.options.quorate &&
+      work.options.policy === 'DemoteAll' &&
+      lines.every(line =>
+        work.resources.items.some(
+          one => !one.managed && one.role === promoted && line.startsWith(`-${one.name}_monitor_1`),
+        ),
+      ),
+  },
+  {
+    name: 'Pacemaker 3.0.0 stops an instance of a cloned group that could move',
+    recognises: found => !stopsMore(found) && found.lines.some(line => movesClonedGroup(found, line)),
   },
 ]
+
+function stopsMore({ lines }: Comparison): boolean {
+  return lines.some(line => /^\+(\w+_(stop|demote)_0|stonith) \w+$/.test(line) && !line.includes('_notify_'))
+}
+
+/** Whether the line is a start that only Muster has, of a member of a cloned group that both stop elsewhere. */
+function movesClonedGroup({ decision: { work }, theirs }: Comparison, line: string): boolean {
+  const name = /^\+(\w+)_start_0 \w+$/.exec(line)?.[1]
+  const member = work.resources.items.find(one => one.name === name)
+  const group = work.resources.at(member?.parent ?? Number.NaN)
+  const isStopped = [...theirs.values()].some(one => one.name.startsWith(`${name}_stop_0`))
+  return member?.number != null && group?.sort === 'Group' && isStopped
+}
 
 type Edit = (element: Tag) => Tag['attributes']
 
 /** Whether both schedulers agree on the CIB once each element has been edited. */
 function agrees(cib: string, edit: Edit, folder: string): boolean {
   const edited = (one: Tag): Tag => ({ name: one.name, attributes: edit(one), children: one.children.map(edited) })
-  const found = compare(printXml(edited(rootOf(cib))), [], folder)
+  const text = printXml(edited(rootOf(cib)))
+  const found = text !== printXml(rootOf(cib)) && compare(text, [], folder)
   return typeof found === 'object' && found.lines.length === 0
 }
 
@@ -45,4 +82,12 @@ function withOtherIds(salt: number): Edit {
 function withoutRoleAttribute({ attributes }: Tag): Tag['attributes'] {
   const isBetweenRoles = attributes['rsc-role'] === 'Promoted' && attributes['with-rsc-role'] !== undefined
   return isBetweenRoles ? { ...attributes, 'node-attribute': undefined } : attributes
+}
+
+function withGroupsForMembers(cib: string): Edit {
+  const groups = childrenOf(within(rootOf(cib), 'configuration', 'resources'), 'group')
+  return ({ name, attributes }) => {
+    const group = groups.find(one => one.children.some(member => member.attributes.id === attributes.rsc))
+    return name === 'rsc_colocation' && group ? { ...attributes, rsc: group.attributes.id } : attributes
+  }
 }

@@ -12,7 +12,7 @@ type Level = keyof typeof levels
 const names = Object.keys(levels) as Level[]
 
 /** The number of the 597 tests that match at each level. A lower number is a regression. */
-const pinned: Readonly<Record<Level, number>> = { L1: 592, L2: 590, L3v: 582, L4: 581 }
+const pinned: Readonly<Record<Level, number>> = { L1: 593, L2: 591, L3v: 582, L4: 581 }
 
 /** The fixed time for tests that set none. It is later than every time that they record. */
 const defaultTime = '2026-07-01'

@@ -29,10 +29,11 @@ import {
   isFullyPromoted,
   isOfPromotable,
   mayEnablePromotion,
+  probedResource,
   startsAfterFailure,
   startsBesidePromoted,
 } from '../../cluster/steps.ts'
-import { gateProtocol } from '../../cluster/versions.ts'
+import { correctedPlansProtocol, gateProtocol } from '../../cluster/versions.ts'
 import type { Cib, NodeEntry } from '../../policy/cib.ts'
 import { taskDemote, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { type SchedulerState, promoted, topOf } from '../../policy/state.ts'
@@ -113,15 +114,24 @@ export function isPausing(node: NodeEntry, name2: string): boolean {
 }
 
 /**
+ * The score that such a probe reveals could only move a healthy instance. As in Pacemaker, that waits for the next event.
+ */
+export function probesFullyPromoted(step: Step, work: SchedulerState): boolean {
+  const name2 = probedResource(step)
+  if (name2 !== null) return isFullyPromoted(work, name2)
+  return false
+}
+
+/**
  * Whether a step recovers an instance, or starts one after a failed promotion, and its clone will have too few promoted instances.
  */
 export function leavesRoleVacant(step: Step, work: SchedulerState): boolean {
-  const r = itemAt(work.actions, step.action, '57:11').resource ?? 0
-  const instance = itemAt(work.resources, r, '58:18')
+  const r = itemAt(work.actions, step.action, '61:11').resource ?? 0
+  const instance = itemAt(work.resources, r, '62:18')
   return (instance.failed ||
     size(instance.active) === 0 && work.cib.nodes.items.some(node => failuresOn(node, instance.name) > 0)) &&
     instance.place !== null &&
-    itemAt(work.resources, topOf(work, r), '62:11').promotable &&
+    itemAt(work.resources, topOf(work, r), '66:11').promotable &&
     !isFullyPromoted(work, instance.name)
 }
 
@@ -137,7 +147,8 @@ export function promotionRetry(
   let pauses: SortedSet<number> = setOf<number>(
     steps.values.filter(
       s => (mayEnablePromotion(s.deed, cib) || startsAfterFailure(s.deed, cib) && isOfPromotable(s.deed, work)) &&
-        !startsBesidePromoted(s.deed, work)
+        !startsBesidePromoted(s.deed, work) &&
+        !(protocol >= correctedPlansProtocol && probesFullyPromoted(s, work))
     ).map(s => pauseAfter(failedPromotions(s.deed, cib))),
   )
   for (const s2 of (protocol >= gateProtocol ? steps : emptyMap<number, Step>()).values) {
@@ -146,7 +157,7 @@ export function promotionRetry(
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (among<string>(job.task, taskDemote, taskStop, taskStart) && leavesRoleVacant(s2, work)) {
-          pauses = union(pauses, setOf<number>([pauseOn(itemAt(cib.nodes, h, '86:36'), job.name)]))
+          pauses = union(pauses, setOf<number>([pauseOn(itemAt(cib.nodes, h, '91:36'), job.name)]))
           break matched
         }
       }
@@ -161,7 +172,7 @@ export function promotionRetry(
         pauses,
         without(
           setOf<number>(
-            keepKeys(cluster.hosts, nodes).values.map(h2 => pauseOn(itemAt(cib.nodes, h2, '91:37'), name2)),
+            keepKeys(cluster.hosts, nodes).values.map(h2 => pauseOn(itemAt(cib.nodes, h2, '96:37'), name2)),
           ),
           setOf<number>([0]),
         ),
@@ -184,5 +195,5 @@ export function promotionRetry(
       ReplanAfterPause$({ kind: 'ReplanAfterPause', seconds: pause, reason: 'a promotion keeps failing' }),
     )
   }
-  return unmatched('94:10')
+  return unmatched('99:10')
 }

@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/assign/ranking.mu. Do not edit.
 
-import { concat, emptySet, given, indices, last, negate, size, sortBy } from '../../../src/core/ops.ts'
+import { concat, emptySet, given, indices, last, negate, size, sortBy, toSet } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
 import { rankedNodes } from '../../policy/assign/assignment.ts'
@@ -49,6 +49,13 @@ export function didFail(work: SchedulerState, r: number): boolean {
   )
 }
 
+/** An unmanaged group lists its node once for each member. */
+export function activeCount(work: SchedulerState, i: number): number {
+  return work.options.formerPlans
+    ? size(itemAt(work.resources, i, '22:41').active)
+    : size(toSet(itemAt(work.resources, i, '22:83').active))
+}
+
 /**
  * Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `instanceSortKey`
  * decide.
@@ -58,9 +65,9 @@ export function sortedInstances(work: SchedulerState, instances: List<number>): 
     sortBy(
       instances.items,
       i => [
-        Math.max(1, size(itemAt(work.resources, i, '28:12').active)),
+        Math.max(1, activeCount(work, i)),
         activeNodeOf(work, i) !== null && allowedCurrentNode(work, i) === null ? 1 : 0,
-        negate(itemAt(work.resources, i, '30:14').priority),
+        negate(itemAt(work.resources, i, '34:14').priority),
         instanceSortKey(work, i),
       ],
     ),
@@ -76,10 +83,10 @@ export function instanceSortKey(work: SchedulerState, i: number): List<number> {
   if (h === null) return List.of<number>(1)
   return List.of<number>(
     0,
-    available(itemAt(work.hosts, h, '40:20')) ? 0 : 1,
+    available(itemAt(work.hosts, h, '44:20')) ? 0 : 1,
     didFail(work, i) ? 1 : 0,
     negate(colocationScoreOn(work, i, h)),
-    itemAt(work.resources, i, '43:7').number ?? 0,
+    itemAt(work.resources, i, '47:7').number ?? 0,
   )
 }
 
@@ -95,18 +102,18 @@ export function colocationScoreOn(work: SchedulerState, r: number, h: number): n
     indices(work.hosts).items.map(other => other === h ? 0 : null),
   )
   for (const i of thisWithColocations(work, r).items) {
-    const c = itemAt(work.colocations, i, '53:13')
+    const c = itemAt(work.colocations, i, '57:13')
     const mode = PropagationMode$({ upwards: false, active: false, gentle: false })
     scores = propagatedScores(work, c.primary, scores, c, weightOf(c.score), mode, emptySet<number>())
   }
   for (const i2 of withThisColocations(work, r).items) {
-    const c2 = itemAt(work.colocations, i2, '58:13')
+    const c2 = itemAt(work.colocations, i2, '62:13')
     if (influences(work, c2, r)) {
       const mode2 = PropagationMode$({ upwards: false, active: false, gentle: true })
       scores = propagatedScores(work, c2.dependent, scores, c2, weightOf(c2.score), mode2, emptySet<number>())
     }
   }
-  return itemAt(scores, h, '64:10') ?? 0
+  return itemAt(scores, h, '68:10') ?? 0
 }
 
 /** Sorts the top-level resources by priority, then by `resourceSortKey`. */
@@ -115,7 +122,7 @@ export function sortedResources(given2: SchedulerState): List<number> {
   return new List<number>(
     sortBy(
       given2.top.items,
-      r => [negate(itemAt(given2.resources, r, '70:36').priority), resourceSortKey(given2, r, nodes)],
+      r => [negate(itemAt(given2.resources, r, '74:36').priority), resourceSortKey(given2, r, nodes)],
     ),
   )
 }
@@ -125,12 +132,12 @@ export function sortedResources(given2: SchedulerState): List<number> {
  * having -INFINITY on its current node. The scores include those of the resource's primaries.
  */
 export function resourceSortKey(work: SchedulerState, r: number, nodes: List<number>): List<number> {
-  const representative: number = itemAt(work.resources, r, '77:27').sort === 'Group'
-    ? last(itemAt(work.resources, r, '77:72').members) ?? r
+  const representative: number = itemAt(work.resources, r, '81:27').sort === 'Group'
+    ? last(itemAt(work.resources, r, '81:72').members) ?? r
     : r
-  let scores: List<number | null> = itemAt(work.resources, representative, '78:16').scores
+  let scores: List<number | null> = itemAt(work.resources, representative, '82:16').scores
   for (const i of (anyNodeAllowed(work, scores) ? thisWithColocations(work, representative) : noIndices).items) {
-    const c = itemAt(work.colocations, i, '80:13')
+    const c = itemAt(work.colocations, i, '84:13')
     scores = propagatedScores(
       work,
       c.primary,
@@ -143,10 +150,10 @@ export function resourceSortKey(work: SchedulerState, r: number, nodes: List<num
   }
   const here: number = given(
     activeNodeOf(work, r),
-    it => it !== null ? negate(itemAt(scores, it, '92:18') ?? negate(infinity)) : infinity,
+    it => it !== null ? negate(itemAt(scores, it, '96:18') ?? negate(infinity)) : infinity,
   )
   return concat(
     List.of<number>(here),
-    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '95:22') ?? negate(infinity)))),
+    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '99:22') ?? negate(infinity)))),
   )
 }

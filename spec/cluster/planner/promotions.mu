@@ -11,12 +11,12 @@ use policy/state: SchedulerState, promoted, topOf
 use cluster/gate/memory: provenRole
 use cluster/messages: Cluster
 use cluster/outcomes: isOf, nodeHistoryOf
-use cluster/versions: gateProtocol
+use cluster/versions: correctedPlansProtocol, gateProtocol
 use cluster/planner/bans: addBan
 use cluster/planner/replanning: Replan
 use cluster/remote-grace: outermost
-use cluster/steps: Step, StepCommand, isFullyPromoted, isOfPromotable, mayEnablePromotion, startsAfterFailure,
-  startsBesidePromoted
+use cluster/steps: Step, StepCommand, isFullyPromoted, isOfPromotable, mayEnablePromotion, probedResource,
+  startsAfterFailure, startsBesidePromoted
 
 /// By resource, the nodes that pause after a failed promotion.
 type PausedPromotions = map<text, set<Node>>
@@ -52,6 +52,10 @@ fn isPausing(node: NodeEntry, name: text): bool =
   pauseOn(node, name) > 0
     and no h in nodeHistoryOf(node).histories: h.name == name and exists o in h.entries: provenRole(o) == promoted
 
+/// The score that such a probe reveals could only move a healthy instance. As in Pacemaker, that waits for the next event.
+fn probesFullyPromoted(step: Step, work: SchedulerState): bool =
+  if probedResource(step) is Some(name) then isFullyPromoted(work, name) else false
+
 /// Whether a step recovers an instance, or starts one after a failed promotion, and its clone will have too few promoted instances.
 fn leavesRoleVacant(step: Step, work: SchedulerState): bool {
   let r = work.actions[step.action].resource ?? 0
@@ -77,6 +81,7 @@ fn promotionRetry(
     for _, s in steps
     where (mayEnablePromotion(s.command, cib) or startsAfterFailure(s.command, cib) and isOfPromotable(s.command, work))
       and not startsBesidePromoted(s.command, work)
+      and not (protocol >= correctedPlansProtocol and probesFullyPromoted(s, work))
   }
   // A recovery may also end with a demotion, or with a start on another node.
   for _, s in if protocol >= gateProtocol then steps else {} {

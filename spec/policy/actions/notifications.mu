@@ -148,9 +148,13 @@ fn copyTriggerFlags(given: SchedulerState, clone: int, trigger: Task, about: Tas
 
 /// Schedules the notifications of one task of a clone. They are required if any instance performs the task.
 fn notifyClone(given: SchedulerState, clone: int, task: Task, begin: Task?, end: Task): SchedulerState {
-  var work = copyTriggerFlags(copyTriggerFlags(given, clone, task, task, "pre"), clone, end, end, "post")
-  let all = primitivesOf(work, clone)
-  let anyInstanceActs = exists r in all: willPerform(work, r, task)
+  let all = primitivesOf(given, clone)
+  let anyInstanceActs = exists r in all: willPerform(given, r, task)
+  // An instance may act although its clone's pseudo-action is blocked, and that has to be announced too.
+  var work =
+    if anyInstanceActs and not given.options.formerPlans then given
+    else copyTriggerFlags(given, clone, task, task, "pre")
+  work := copyTriggerFlags(work, clone, end, end, "post")
   if anyInstanceActs {
     for key in [
       notifyKey(task, "pre"),

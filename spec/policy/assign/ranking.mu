@@ -17,6 +17,10 @@ fn allowedCurrentNode(work: SchedulerState, i: int): int? = match activeNodeOf(w
 fn didFail(work: SchedulerState, r: int): bool =
   work.resources[r].failed or exists m in work.resources[r].members: didFail(work, m)
 
+/// An unmanaged group lists its node once for each member.
+fn activeCount(work: SchedulerState, i: int): int =
+  if work.options.formerPlans then size(work.resources[i].active) else size(toSet(work.resources[i].active))
+
 /// Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `instanceSortKey`
 /// decide.
 fn sortedInstances(work: SchedulerState, instances: list<int>): list<int> =
@@ -25,7 +29,7 @@ fn sortedInstances(work: SchedulerState, instances: list<int>): list<int> =
     for i in instances
     by max(
       1,
-      size(work.resources[i].active)
+      activeCount(work, i)
     ), if activeNodeOf(work, i) != None and allowedCurrentNode(work, i) == None then 1
     else 0, -work.resources[i].priority, instanceSortKey(work, i)
   ]

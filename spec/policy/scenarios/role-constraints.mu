@@ -2,7 +2,7 @@
 
 use policy/models/plans: Planning, Schedule, chains
 use policy/ocf: taskDemote, taskPromote, taskStart
-use policy/scenarios/setups: disabled, leading, pair, single, stateful
+use policy/scenarios/setups: disabled, leading, pair, single, stateful, unmanaged
 use policy/scores: infinity
 use policy/state: promoted, started, unpromoted
 
@@ -290,4 +290,13 @@ scenario "a dependent follows a promoted group in an opt-in cluster" on Planning
   ) at 1
   expect 1.plan == chains([[Do(Start, "a", "n1")]])
   expect 1.scores == { "a": [5], "p": [5, -infinity], "q": [1, -infinity] } and 1.promotions == [8]
+}
+
+scenario "the ban of an unmanaged promoted instance does not stop its dependent" on Planning {
+  run Schedule(
+    leading()
+      + [Primitives(["a"]), Runs("a", "n1"), WithAs("a", 0, "m", promoted, infinity, "#uname")]
+      + [unmanaged("m"), Prefers("m", "n1", -infinity)]
+  ) at 1
+  expect 1.plan == {}
 }
