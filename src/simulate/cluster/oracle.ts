@@ -65,6 +65,8 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind }: Ass
   }
   /** Reports a lease in true time, corrected for the drift of the member's clock. */
   function lease({ site, name, rate }: Machine, signal: WriteTicket): void {
+    // A drain only repeats what is left of the lease, in standby. If all clocks stood still, that lease has ended in true time.
+    if ((signal as Named).kind === 'DrainTicket' && isBlind(site as Site)) return
     const index = world.sites.indexOf(site as Site)
     sendSignal(allSites, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
     const text = (): string => `${name} grants the ticket during the lease of another site`
