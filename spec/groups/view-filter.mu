@@ -115,14 +115,20 @@ machine ViewFilter {
 
   // ---------------------------------------------------------------- the first group, as properties read it
 
-  fn standing(): Standing = if "" in filters then filters[""].standing else Left
-  fn view(): View? = if "" in filters then filters[""].view else None
-  fn company(): set<Node> = if "" in filters then filters[""].company else {}
-  fn pending(): list<text> = if "" in filters then filters[""].pending else []
-  fn reason(): Reason {
-    if (if "" in filters then filters[""].stage else Ringless) is Halted(why) { return why }
-    return Nobody
-  }
+  fn firstFilter(): Filter = get(filters, "") ?? newFilter(Ring(rep: self, seq: 0), Left)
+  fn standing(): Standing = firstFilter().standing
+  fn view(): View? = firstFilter().view
+  fn company(): set<Node> = firstFilter().company
+  fn steady(): bool = firstFilter().steady
+  fn pending(): list<text> = firstFilter().pending
+  fn position(): int = firstFilter().position
+  fn at(): Stamp = firstFilter().exchange.at
+  fn reports(): map<Node, Report> = firstFilter().exchange.reports
+  fn named(): Node? = firstFilter().exchange.named
+  fn reason(): Reason = if firstFilter().stage is Halted(why) then why else Nobody
+  fn next(): View? = if firstFilter().stage is Storing(coming, _, _, _) then Some(coming) else None
+  fn ready(): set<Node> = if firstFilter().stage is Storing(_, stored, _, _) then stored else {}
+  fn cause(): Cause = if firstFilter().stage is Storing(_, _, why, _) then why else WasBehind
 
   routine enter(group: text, stage: FilterStage) {
     filters[group].stage := stage

@@ -18,7 +18,7 @@ import {
   shippedFolder,
   withLibrary,
 } from './load.ts'
-import { breaksBetween, signaturesOf } from './testing/signatures.ts'
+import { breaksBetween, readablesOf, signaturesOf } from './testing/signatures.ts'
 
 const archive = path.join(shippedFolder(), 'earlier')
 const last = path.join(archive, readdirSync(archive).sort().at(-1) as string)
@@ -121,6 +121,15 @@ test.each(sinceLibrary)('the library keeps the signatures of %s', { timeout: min
   )
   expect(compared.length).toBeGreaterThan(1000)
   expect(compared.flat()).toEqual([])
+  const machines = new Map([...shipped.modules.values()].flatMap(one => one.machines.map(it => [it.name, it])))
+  const lost = roots
+    .flatMap(({ module }) => before.modules.get(module).machines)
+    .flatMap(old => {
+      const [was, is] = [readablesOf(old), readablesOf(machines.get(old.name))]
+      return old.state.flatMap(({ name }) => (is.get(name) === was.get(name) ? [] : `${old.name}.${name}`))
+    })
+  // 0.6.0 has changed the type of this variable, and it cannot have both.
+  expect(lost.filter(name => name !== 'Views.held')).toEqual([])
 })
 
 test('the shipped specs use no alias and no serialised name, and hide no alias', { timeout: minutes }, async () => {

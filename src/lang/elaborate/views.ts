@@ -57,7 +57,9 @@ export function dotOfView(scope: Scope, given: TExpr, name: Ident, span: Expr['s
     const made = isShadowed(machine) ? undefined : partOf(scope, machine, base, name, span)
     return made ? [{ machine, made }] : []
   })
-  const [first, second] = found
+  // Nor may a new function make the name of a variable ambiguous.
+  const variables = found.filter(one => one.made.kind === 'viewField')
+  const [first, second] = variables.length === 1 ? variables : found
   if (first && !second) return first.made
   if (first)
     report(

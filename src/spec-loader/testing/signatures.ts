@@ -2,7 +2,7 @@ import type { Field, Shape } from '../../core/shape.ts'
 import { sourceNameOf } from '../../core/source-names.ts'
 import { defaultOf } from '../../lang/defaults.ts'
 import { isNamed } from '../../lang/elaborate/source-names.ts'
-import type { TField, TModule, Type } from '../../lang/typed.ts'
+import type { TField, TMachine, TModule, Type } from '../../lang/typed.ts'
 
 /** A field, a parameter or a setting. */
 interface Member {
@@ -41,6 +41,14 @@ export function signaturesOf({ types, consts, fns, machines }: TModule): Map<str
       return [name, listing(`fn ${typeText(result)}`, members)] as const
     }),
     ...machines.map(({ name, kind, config }) => [name, listing(kind, config.map(ofSetting), 'named')] as const),
+  ])
+}
+
+/** The types of what a property can read of a machine, by name: its variables, and its functions without parameters. */
+export function readablesOf({ state, fns }: TMachine): Map<string, string> {
+  return new Map([
+    ...fns.flatMap(({ name, params, result }) => (params.length > 0 ? [] : [[name, typeText(result)] as const])),
+    ...state.flatMap(one => [one.name, sourceNameOf(one)].map(name => [name, typeText(one.shape)] as const)),
   ])
 }
 
