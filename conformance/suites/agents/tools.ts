@@ -34,8 +34,7 @@ export function tools(): Compared {
 function differencesIn(call: string, ...outputs: readonly [ours: string, theirs: string]): string[] {
   if (chosenRelease === 13 && changedIn3.some(part => call.includes(part))) return []
   const [ours = '', theirs = ''] = chosenRelease === 13 ? outputs.map(withoutStyleOf3) : outputs
-  // The manual lists this difference: the id of a new utilization names its author.
-  return ours.replace(/(-utilization-\w+)-by-tool\b/g, '$1') === theirs ? [] : [`${call}: ${difference(ours, theirs)}`]
+  return ours === theirs ? [] : [`${call}: ${difference(ours, theirs)}`]
 }
 
 function scenarioOf(record: Map<string, string>): Scenario {

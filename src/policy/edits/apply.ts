@@ -153,7 +153,7 @@ function idOfSatellite(element: Element, listed: SatelliteRules['listed']): stri
   )
 }
 
-/** A text may name a value that an agent has written. With the id of that pair, it counts as running state too. */
+/** A text may name a value that an agent has written. With the id and the label of that pair, it counts as running state too. */
 function withAgentsIds(one: CibObject, old: Objects): CibObject {
   const before = old.get(keyOf(one))
   const written = (before ? pairsOf(before.element) : []).filter(([set, pair]) => isStatePair(one.section, set, pair))
@@ -163,7 +163,7 @@ function withAgentsIds(one: CibObject, old: Objects): CibObject {
     children: set.children.map(child => {
       const [, pair] =
         written.find(it => it[0].name === set.name && it[1].attributes.name === child.attributes.name) ?? []
-      return pair ? { ...child, attributes: { ...child.attributes, id: idOf(pair) } } : visit(child)
+      return pair ? { ...child, attributes: { ...child.attributes, id: idOf(pair) }, children: pair.children } : visit(child)
     }),
   })
   return { ...one, element: visit(one.element) }

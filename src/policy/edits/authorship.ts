@@ -1,5 +1,5 @@
 // What a CIB records about the origin of its values, so that an older file does not undo them. Pacemaker's schema has no place for that,
-// so it is kept in ids, which a text leaves out.
+// so it is kept in comments and in empty sets, which a text leaves out.
 
 import { optionSections } from '../../formats/cib/crm/objects.ts'
 import { clusterOptions, metaOptions, operationOptions } from '../../formats/cib/option-names.ts'
@@ -12,8 +12,42 @@ import { idOf, membersOf, withResources, withSection } from './tree.ts'
 /** The caller of `crm_attribute` or `crm_resource`. A `tool` was called outside a resource agent, perhaps by a hook or a cron job. */
 export type Author = 'agent' | 'tool'
 
+/** The label is a comment inside the pair. In 0.6.0 it was the end of the pair's id, and such ids stay. */
 export function authorOf(pair: Element): Author | undefined {
-  return /-by-(agent|tool)$/.exec(idOf(pair))?.[1] as Author | undefined
+  const named = pair.children.map(labelIn).find(Boolean)
+  return named ?? (/-by-(agent|tool)$/.exec(idOf(pair))?.[1] as Author | undefined)
+}
+
+function labelIn({ name, attributes }: Element): Author | undefined {
+  return name === '#comment' ? (/^ written by (agent|tool) $/.exec(attributes.text ?? '')?.[1] as Author) : undefined
+}
+
+export function withLabel(pair: Element, author: Author | undefined): Element {
+  const label = author ? [element('#comment', { text: ` written by ${author} ` })] : []
+  return { ...pair, children: [...pair.children.filter(one => !labelIn(one)), ...label] }
+}
+
+function withPairs(one: Element, change: (pair: Element) => Element): Element {
+  if (one.name === 'nvpair') return change(one)
+  if (one.name === 'status') return one
+  const children = one.children.map(child => withPairs(child, change))
+  return children.every((child, at) => child === one.children[at]) ? one : { ...one, children }
+}
+
+/** The CIB as Pacemaker's tools show it. */
+export function withoutLabels(root: Element): Element {
+  return withPairs(root, pair => (pair.children.some(labelIn) ? withLabel(pair, undefined) : pair))
+}
+
+/** Gives pairs their labels back, if a client has read the CIB without them and has written it again. */
+export function keepingLabels(before: Element, after: Element): Element {
+  const keyOf = (pair: Element): string => `${idOf(pair)} ${pair.attributes.name}`
+  const labelled = descendants(before).filter(one => one.children.some(labelIn))
+  const authors = new Map(labelled.map(pair => [keyOf(pair), authorOf(pair)]))
+  if (authors.size === 0) return after
+  return withPairs(after, pair =>
+    authors.has(keyOf(pair)) && !authorOf(pair) ? withLabel(pair, authors.get(keyOf(pair))) : pair,
+  )
 }
 
 /**
@@ -23,12 +57,9 @@ export function authorOf(pair: Element): Author | undefined {
 export function withAuthor(before: Element, after: Element, author: Author, isKnown: IsKnown): Element {
   if (after === before) return after
   const old = new Map(descendants(before).map(one => [idOf(one), one.attributes.value]))
-  const taken = new Set(descendants(after).flatMap(({ attributes }) => [attributes.id, attributes['id-ref']]))
-  const referred = new Set(descendants(after).map(({ attributes }) => attributes['id-ref']))
 
   function labelled(section: string, set: Element, pair: Element): Element {
     const { name = '', value } = pair.attributes
-    const id = `${idOf(pair).replace(/-by-tool$/, '')}-by-${author}`
     const isWritten = author === 'agent' ? old.get(idOf(pair)) !== value : !old.has(idOf(pair))
     const options =
       section === 'op_defaults' ? operationOptions : section === 'crm_config' ? clusterOptions : metaOptions
@@ -36,10 +67,7 @@ export function withAuthor(before: Element, after: Element, author: Author, isKn
     const isOption =
       set.name !== 'utilization' && options.has(name) && !(section === 'rsc_defaults' && resourceHolds.has(name))
     const isData = set.name === 'instance_attributes' || section === 'nodes' ? author === 'agent' : !isOption
-    const isFree = authorOf(pair) !== 'agent' && !referred.has(idOf(pair)) && !taken.has(id)
-    return isWritten && isData && isFree && !isKnown(section, set, pair)
-      ? { ...pair, attributes: { ...pair.attributes, id } }
-      : pair
+    return isWritten && isData && authorOf(pair) !== 'agent' && !isKnown(section, set, pair) ? withLabel(pair, author) : pair
   }
   const visit = (section: string, one: Element): Element => ({
     ...one,

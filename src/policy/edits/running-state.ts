@@ -5,7 +5,7 @@ import { type CibObject, objectsOf, optionSections } from '../../formats/cib/crm
 import { propertySet } from '../../formats/cib/ticket-properties.ts'
 import { isElement } from '../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
-import { type Author, authorOf, withAuthor } from './authorship.ts'
+import { type Author, authorOf, withAuthor, withoutLabels } from './authorship.ts'
 import { clusterHolds, resourceHolds } from './hold-values.ts'
 import { isManual } from './placement.ts'
 import { withoutRestartHolds } from './roles.ts'
@@ -72,5 +72,6 @@ export function isEmptySet({ section, element }: CibObject): boolean {
 export function shownObjects(root: Element): CibObject[] {
   return objectsOf(root)
     .flatMap(one => (isState(one) ? [] : withoutState(one)))
+    .map(one => ({ ...one, element: withoutLabels(one.element) }))
     .filter(one => !isEmptySet(one))
 }

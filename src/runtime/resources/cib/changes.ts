@@ -1,7 +1,7 @@
 import { applyPatchset } from '../../../formats/cib/patchset.ts'
 import { printVerbatim, readVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
-import { authorOf } from '../../../policy/edits/authorship.ts'
+import { authorOf, keepingLabels } from '../../../policy/edits/authorship.ts'
 import { exposedCopies } from '../../../policy/edits/kept-bans.ts'
 import { isDrbdBan } from '../../../policy/edits/running-state.ts'
 import { idOf } from '../../../policy/edits/tree.ts'
@@ -76,13 +76,14 @@ export function rolledBack(current: Element, old: Element): Element {
     ...found,
     children: [...found.children.filter(one => !ofAgents(one)), ...section('crm_config').children.filter(ofAgents)],
   }))
-  const withValues = section('crm_config').children.reduce(
+  const withAgentsValues = section('crm_config').children.reduce(
     (root, set) =>
       set.children
         .filter(pair => authorOf(pair) === 'agent')
         .reduce((cib, pair) => withWritten(cib, idOf(set), pair), root),
     withProperties,
   )
+  const withValues = keepingLabels(current, withAgentsValues)
   const [oldBans, bans] = [drbdBansIn(old), drbdBansIn(current).filter(one => hasResourceOf(old, one))]
   if (oldBans.length + bans.length === 0) return withValues
   return updating(withValues, ['configuration', 'constraints'], found => ({

@@ -1,3 +1,4 @@
+import { keepingLabels } from '../../../policy/edits/authorship.ts'
 import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster/messages.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
@@ -104,8 +105,9 @@ export function createEditor(
 
   function propose(before: Configuration, { change, whole = false, checkAgents, restores = false }: EditRequest) {
     const root = exported(before)
-    const result = change(root)
-    if ('error' in result) return result
+    const changed = change(root)
+    if ('error' in changed) return changed
+    const result = whole ? keepingLabels(root, changed) : changed
     if (result === root) return { ...unchanged, result }
     const masks = restores ? [] : newMaskErrors(root, result)
     if (masks.length > 0) return { error: masks.join('\n') }

@@ -86,10 +86,10 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
 }
 
 function setPair({ edit }: Editor, pair: SectionPair & { readonly author?: string | undefined }): Promise<EditResult> {
-  const { section, node, name, value, id, author } = pair
+  const { section, node, name, value, author } = pair
   const changed = (root: Element): Element => {
     const made = withOverridesRecorded(root, withPair(root, pair))
-    return author && id === undefined ? asWrittenBy(author as Author, root, made) : made
+    return author ? asWrittenBy(author as Author, root, made) : made
   }
   return edit({
     summary: `${value === null ? 'delete' : 'set'} ${name} ${section === 'nodes' ? `of node ${node}` : `in ${section}`}`,
