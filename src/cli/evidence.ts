@@ -4,7 +4,7 @@ import path from 'node:path'
 import { Baseline, type Observed } from '../evidence/baseline.ts'
 import { type Allowance, type Check, scenariosOf, searchOf, walksIn, walksOf } from '../evidence/checks.ts'
 import { laxityOf, misfitIn, whyUnfounded } from '../evidence/claims.ts'
-import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger } from '../evidence/ledger.ts'
+import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger, warnsOfInvariants } from '../evidence/ledger.ts'
 import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
 import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
 import { type Row, rowOf } from '../evidence/rows.ts'
@@ -144,7 +144,7 @@ function checksOf(program: TProgram, sources: readonly Source[], ledger: Ledger)
     if (model.world.running) return isMeant && walks.length === 0 ? [walksOf(model, timedRuns)] : walks
     return isMeant ? [searchOf(model), ...walks] : walks
   })
-  return [...scenariosOf(program), ...ofModels]
+  return [...scenariosOf(program, warnsOfInvariants(ledger)), ...ofModels]
 }
 
 /** Runs the checks that the ledger does not defer. With a budget, it runs those too, and then chooses again. */

@@ -30,7 +30,7 @@ export type Check = {
 } /** The search goes on until it has found the `wanted` violations, by default those that the model expects. */ & (
   | { readonly kind: 'search'; readonly wanted?: readonly string[] }
   | { readonly kind: 'walks'; readonly runs: number; readonly steer?: true }
-  | { readonly kind: 'scenario'; readonly index: number }
+  | { readonly kind: 'scenario'; readonly index: number; readonly warnsOfInvariants: boolean }
 )
 
 /** Walks and scenarios that find nothing have the verdict `holds` here, and the table never counts them as exhaustive. */
@@ -98,12 +98,12 @@ function steeredWalksOf(model: TModel, runs: number): Check {
   }
 }
 
-export function scenariosOf(program: TProgram): Check[] {
+export function scenariosOf(program: TProgram, warnsOfInvariants = false): Check[] {
   return [...program.modules.values()]
     .filter(one => !isLibrary(one))
     .flatMap(({ name: module, scenarios }) =>
       scenarios.map(
-        ({ title, model }, index): Check => ({ kind: 'scenario', name: `"${title}"`, module, model, index }),
+        ({ title, model }, index): Check => ({ kind: 'scenario', name: `"${title}"`, module, model, index, warnsOfInvariants }),
       ),
     )
 }
@@ -139,7 +139,7 @@ function assertedIn({ monitors }: TModel, code: Instrumented): string[] {
 function resultOf(check: Check, code: Instrumented, limits: Limits): Result {
   const { program, machineOf } = code
   if (check.kind === 'scenario') {
-    const played = runScenario(program.modules.get(check.module)?.scenarios[check.index] as TScenario, code)
+    const played = runScenario(program.modules.get(check.module)?.scenarios[check.index] as TScenario, { program, machineOf, warnsOfInvariants: check.warnsOfInvariants })
     if (played.ok) return passed
     const { file, line, why, values } = played.failure
     const unmet = [`${file}:${line}: ${why}`, ...values.map(one => `${one.name}: ${one.value}`)]

@@ -47,6 +47,8 @@ export interface Ledger {
   readonly required: readonly string[]
   /** The models whose search is left out for its cost. */
   readonly deferred: readonly string[]
+  /** With `fail`, a scenario that violates an invariant of its model fails. By default it passes with a warning. */
+  readonly scenarioInvariants?: 'warn' | 'fail'
   /** The latest draw of mutants, by subject. */
   readonly draws: Readonly<Record<string, Draw>>
 }
@@ -92,6 +94,7 @@ const fields = new Map<string, Rule>([
   ],
   ['required', ['a list of names of models', isMatching(P.array(P.string))]],
   ['deferred', ['a list of names of models', isMatching(P.array(P.string))]],
+  ['scenarioInvariants', ['"warn" or "fail"', value => value === 'warn' || value === 'fail']],
   ['draws', ['what --mutants has recorded', value => isRecord(value) && Object.values(value).every(isDraw)]],
 ])
 
@@ -114,6 +117,11 @@ export function parseLedger(text: string): Ledger | string {
 
 export function readLedger(file: string): Ledger | string {
   return existsSync(file) ? parseLedger(readFileSync(file, 'utf8')) : empty
+}
+
+/** An unreadable file asks for nothing. `muster evidence` reports what is wrong with it. */
+export function warnsOfInvariants(ledger: Ledger | string): boolean {
+  return typeof ledger === 'string' || ledger.scenarioInvariants !== 'fail'
 }
 
 /** Changes the file as it is now, because measurements take long and another one may have ended meanwhile. */

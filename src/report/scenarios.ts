@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../simulate/scenario.ts'
+import type { ScenarioFailure, ScenarioResult } from '../simulate/scenario.ts'
 
 /** Lists the failed scenarios with the values that they inspected, then the number that passed. */
 export function scenariosText(results: readonly ScenarioResult[]): string {
@@ -8,8 +8,13 @@ export function scenariosText(results: readonly ScenarioResult[]): string {
     `scenario "${title}" fails (${file}:${line}): ${why}`,
     ...values.map(one => `        ${one.name}: ${one.value}`),
   ])
+  const warnings = results.flatMap(one => (one.ok && one.warning ? `scenario "${one.title}": ${warningText(one.warning)}` : []))
   const passed = results.length - failed.length
-  return [...failureLines, `${passed} of ${results.length} scenarios pass`].map(line => `${line}\n`).join('')
+  return [...warnings, ...failureLines, `${passed} of ${results.length} scenarios pass`].map(line => `${line}\n`).join('')
+}
+
+export function warningText({ file, line, why }: ScenarioFailure): string {
+  return `warning: ${file}:${line}: ${why}`
 }
 
 /** The results of scenarios as JSON. */

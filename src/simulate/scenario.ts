@@ -14,11 +14,12 @@ import { ScenarioWorld } from './scenario-world.ts'
 import type { Sim } from './sim.ts'
 
 export type ScenarioResult =
-  | { readonly ok: true; readonly title: string }
+  /** `warning` is the first invariant that the scenario has violated. */
+  | { readonly ok: true; readonly title: string; readonly warning?: ScenarioFailure }
   | { readonly ok: false; readonly title: string; readonly failure: ScenarioFailure }
 
 /** The act that failed. `values` are the fields that a failed `expect` read. */
-interface ScenarioFailure {
+export interface ScenarioFailure {
   readonly file: string
   readonly line: number
   readonly column: number
@@ -31,6 +32,8 @@ interface ScenarioFailure {
 interface Link {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
+  /** Whether a violated invariant is only a warning. A scenario may leave the world for which its model states them. */
+  readonly warnsOfInvariants?: boolean
   /** Receives the lines of each node's trace. */
   readonly record?: (node: NodeId, line: string) => void
 }
@@ -40,9 +43,16 @@ const deliveryTimeout = 10_000
 
 /**
  * Runs a scenario in the simulation. All nodes are up at first, unless the model's world has views and `restarts`: then
- * `restart` boots them. A failed assertion or a violated invariant ends the scenario.
+ * `restart` boots them. A failed assertion ends the scenario.
  */
 export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
+  const checked = playActs(scenario, link, withInvariants)
+  if (checked.ok || !link.warnsOfInvariants) return checked
+  const plain = playActs(scenario, link, withoutInvariants)
+  return plain.ok ? { ...plain, warning: checked.failure } : plain
+}
+
+function playActs(scenario: TScenario, link: Link, choose: typeof withInvariants): ScenarioResult {
   const { model, title } = scenario
   const closed = close(model, link.program, link.machineOf)
   const failed = (act: TAct | undefined, why: string, values: ScenarioFailure['values'], time: number) => {
@@ -57,7 +67,7 @@ export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
   if (unplayable) return failed(undefined, unplayable, [], 0)
   const effects = new LatestEffects(scenario.acts)
   const world = new ScenarioWorld(
-    withInvariants(withoutScriptedNotices(closed, scenario), model),
+    choose(withoutScriptedNotices(closed, scenario), model),
     step => effects.add(step),
     link.record,
   )
@@ -78,12 +88,16 @@ function withoutScriptedNotices(closed: ClosedModel, { acts }: TScenario): Close
 
 /** Keeps the invariants that the model claims, unless only the model checker can evaluate them or say where they apply. */
 function withInvariants({ begins, ...closed }: ClosedModel, { expect }: TModel): ClosedModel {
-  if ([begins, ...closed.bounds].some(one => one?.reads.mail)) return { ...closed, bounds: [], properties: [] }
+  if ([begins, ...closed.bounds].some(one => one?.reads.mail)) return withoutInvariants(closed)
   const properties = closed.properties.filter(
     ({ temporal, name, reads }) =>
       temporal === 'always' && !reads.mail && !reads.stuck && !expect.violated.some(one => one.property === name),
   )
   return { ...closed, ...(begins && { begins }), properties }
+}
+
+function withoutInvariants({ begins: _, ...closed }: ClosedModel): ClosedModel {
+  return { ...closed, bounds: [], properties: [] }
 }
 
 interface Player {

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { report } from '../../../conformance/checker/traces/report.ts'
 import { type Check, observe, walksIn } from '../../evidence/checks.ts'
 import { Instrumented } from '../../evidence/instrumented.ts'
-import { readLedger } from '../../evidence/ledger.ts'
+import { readLedger, warnsOfInvariants } from '../../evidence/ledger.ts'
 import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import { clearProgress, exploreModel, ink } from '../../explore-runner/explore-models.ts'
@@ -11,6 +11,7 @@ import { isLibrary } from '../../lang/library.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
 import { checkText, count } from '../../report/check-text.ts'
+import { warningText } from '../../report/scenarios.ts'
 import { simulationRunsText } from '../../report/simulation-runs-text.ts'
 import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
 import { runScenario } from '../../simulate/scenario.ts'
@@ -24,6 +25,7 @@ interface Outcome {
   readonly title: string
   /** Shown if it failed. */
   readonly details?: string
+  readonly warning?: string | undefined
 }
 
 const outcome = (ok: boolean, title: string, ...details: readonly string[]): Outcome => ({
@@ -53,9 +55,9 @@ export async function* outcomesOf(
   }
   const machineOf = await linkMachines(program)
   for (const scenario of own.flatMap(one => one.scenarios)) {
-    const result = runScenario(scenario, { program, machineOf })
+    const result = runScenario(scenario, { program, machineOf, warnsOfInvariants: warnsOfInvariants(ledger) })
     const title = `scenario "${scenario.title}"`
-    if (result.ok) yield outcome(true, title)
+    if (result.ok) yield { ...outcome(true, title), warning: result.warning && warningText(result.warning) }
     else {
       const { file, line, why, values } = result.failure
       yield outcome(false, title, `${file}:${line}: ${why}`, ...values.map(one => `${one.name}: ${one.value}`))

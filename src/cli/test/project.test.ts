@@ -23,6 +23,28 @@ test.each([
   expect(await tested(lock.replace(from, to))).toEqual({ code: 1, text: expect.stringMatching(pattern) })
 })
 
+test('a scenario that leaves the world of its invariant passes with a warning, unless the project asks for more', async () => {
+  const pool = `signal Take
+machine Pool {
+  state { taken: int = 0 }
+  on Take { taken := taken + 1 }
+}
+stack Pools = Pool
+model One {
+  nodes 1 of Pools
+  world { operator Take at any node times 1 }
+  always one: 1.taken <= 1
+}
+scenario "two" on One {
+  run Take at 1
+  run Take at 1
+  expect 1.taken == 2
+}
+`
+  expect(await tested(pool)).toEqual({ code: 0, text: expect.stringMatching(/warning/i) })
+  expect((await tested(pool, { 'spec/evidence.json': '{ "scenarioInvariants": "fail" }' })).code).toBe(1)
+})
+
 test('a trace that cannot be read does not pass for a rejected one', async () => {
   const { code, text } = await tested(lock, { 'traces/old/run.rejected/1.jsonl': '{\n' })
   expect(text).toMatch(/FAILED {2}trace .*run.rejected: undetermined/)

@@ -13,9 +13,10 @@ export async function run(options: TraceOptions): Promise<number> {
   printProblems(specs)
   if (!specs.program) return misuse
   const counts = { ok: 0, FAILED: 0, skipped: 0 }
-  for await (const { status, title, details = '' } of outcomesOf(specs.program, specs.sources, options)) {
+  for await (const { status, title, details = '', warning } of outcomesOf(specs.program, specs.sources, options)) {
     counts[status]++
     process.stdout.write(`${status.padEnd(8)}${title}\n`)
+    if (warning !== undefined) process.stdout.write(`        ${warning}\n`)
     if (status === 'FAILED' && details !== '') process.stdout.write(`${details.trimEnd().replace(/^/gm, '        ')}\n`)
   }
   if (counts.ok + counts.FAILED + counts.skipped === 0)
