@@ -7,6 +7,7 @@ import {
   dropKeys,
   emptySet,
   first,
+  get,
   given,
   has,
   indices,
@@ -394,6 +395,17 @@ export function bringAllUp(cluster: ClusterState, setup: FixedSetup): ClusterSta
   return cluster2
 }
 
+/** Ends standby and maintenance of all nodes, and cleans up all resources. */
+export function withoutImpediments(cluster: ClusterState): ClusterState {
+  let cluster2: ClusterState = cluster
+  for (const h of indices(cluster2.cib.nodes).items) {
+    cluster2 = setNodeFlag(cluster2, h, 'standby', false)
+    cluster2 = setNodeFlag(cluster2, h, 'maintenance', false)
+  }
+  cluster2 = cleanUpResources(cluster2, setOf<string>(cluster2.cib.resources.items.map(r => r.name)))
+  return cluster2
+}
+
 /** Replaces the promotion scores of a resource with those that its agent is known to set on each node. */
 export function withPromotionScores(
   cluster: ClusterState,
@@ -403,17 +415,17 @@ export function withPromotionScores(
   let cluster2: ClusterState = cluster
   for (const [h, score] of pairs(scores)) {
     const others = new List<Promotion>(
-      itemAt(cluster2.cib.nodes, h, '148:30').promotions.items.filter(p => p.name !== name2),
+      itemAt(cluster2.cib.nodes, h, '157:30').promotions.items.filter(p => p.name !== name2),
     )
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h,
-          alter(itemAt(cluster2.cib.nodes, h, '149:5'), {
+          alter(itemAt(cluster2.cib.nodes, h, '158:5'), {
             promotions: append(others, Promotion$({ name: name2, number: null, score })),
           }),
-          '149:5',
+          '158:5',
         ),
       }),
     })
@@ -509,7 +521,7 @@ export function partitionOf(given2: ClusterState, side: SortedSet<number>): Clus
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '215:52')), '215:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '224:52')), '224:21'),
       }),
     })
   }
@@ -528,10 +540,10 @@ export function isolatedView(cluster: ClusterState, h: number): ClusterState {
  */
 export function disconnectNode(cluster: ClusterState, survey: Survey, h: number): ClusterState {
   let cluster2: ClusterState = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '227:14')
+  const node = itemAt(cluster2.cib.nodes, h, '236:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '230:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '239:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
@@ -543,7 +555,7 @@ export function disconnectNode(cluster: ClusterState, survey: Survey, h: number)
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '237:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '246:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
@@ -562,7 +574,7 @@ export function disconnectNode(cluster: ClusterState, survey: Survey, h: number)
  */
 export function rejoinNode(cluster: ClusterState, setup: FixedSetup, h: number): ClusterState {
   let cluster2: ClusterState = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '251:14')
+  const node = itemAt(cluster2.cib.nodes, h, '260:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -571,15 +583,15 @@ export function rejoinNode(cluster: ClusterState, setup: FixedSetup, h: number):
         cluster2.cib.nodes,
         h,
         asOnline(
-          alter(node, { promotions: List.of<Promotion>() }),
+          alter(node, { promotions: get(cluster2.permanentScores, h) ?? List.of<Promotion>() }),
           alter(emptyHistory, {
             transient: withoutAttributes(
-              itemAt(setup.attributes, h, '257:36'),
+              itemAt(setup.attributes, h, '266:36'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '254:3',
+        '263:3',
       ),
     }),
   })
@@ -598,8 +610,8 @@ export function setNodeFlag(cluster: ClusterState, h: number, name2: string, isS
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        withNodeFlag(itemAt(cluster2.cib.nodes, h, '268:40'), name2, isSet),
-        '268:3',
+        withNodeFlag(itemAt(cluster2.cib.nodes, h, '277:40'), name2, isSet),
+        '277:3',
       ),
     }),
   })

@@ -418,17 +418,17 @@ export function withInstanceNumber(history: NodeHistory, job: Job): Job {
 export function applyFencing(cluster: ClusterState, h: number): ClusterState {
   let cluster2: ClusterState = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '214:36')), '#node-unfenced', false), {
-    promotions: List.of<Promotion>(),
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '215:14')), '#node-unfenced', false), {
+    promotions: get(cluster2.permanentScores, h) ?? List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '216:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '220:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '220:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '224:5'),
       }),
     })
   }
@@ -443,11 +443,11 @@ export function applyUnfencing(cluster: ClusterState, h: number): ClusterState {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '226:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '230:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '225:3',
+        '229:3',
       ),
     }),
   })
@@ -506,7 +506,7 @@ export function keepingReload(own: NodeHistory, job: Job): NodeHistory {
 export function connectRemote(cluster: ClusterState, name2: string): ClusterState {
   let cluster2: ClusterState = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '265:16')
+    const node = itemAt(cluster2.cib.nodes, h, '269:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -514,7 +514,7 @@ export function connectRemote(cluster: ClusterState, name2: string): ClusterStat
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '267:7',
+            '271:7',
           ),
         }),
       })
@@ -531,9 +531,9 @@ export function withdrawPromotionScore(cluster: ClusterState, h: number, job: Jo
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '274:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '278:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '276:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '280:14').promotions.items.filter(
               p => p.name !== job.name ||
                 p.number !== job.number ||
                 p.score < 0 ||
@@ -541,7 +541,7 @@ export function withdrawPromotionScore(cluster: ClusterState, h: number, job: Jo
             ),
           ),
         }),
-        '274:3',
+        '278:3',
       ),
     }),
   })
@@ -561,13 +561,13 @@ export function setPromotionScore(cluster: ClusterState, h: number, job: Job): C
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '288:14',
+      '292:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '290:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '294:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '291:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '295:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -575,13 +575,13 @@ export function setPromotionScore(cluster: ClusterState, h: number, job: Job): C
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '292:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '296:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '293:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '297:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '292:7',
+            '296:7',
           ),
         }),
       })
@@ -608,7 +608,7 @@ export function applyFailure(cluster: ClusterState, h: number, job: Job, survey:
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '314:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '318:72').threshold)),
   )
 }
 

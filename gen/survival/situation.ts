@@ -1,10 +1,10 @@
 // Written by `npm run gen` from spec/survival/situation.mu. Do not edit.
 
-import { alter, dropKeys, emptySet, first, has, indices, only, put, take } from '../../src/core/ops.ts'
+import { alter, dropKeys, emptyMap, emptySet, first, has, indices, only, put, take } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
-import { type Cib, CibShape, type NodeEntry } from '../policy/cib.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { type Cib, CibShape, type NodeEntry, type Promotion, PromotionShape } from '../policy/cib.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import { type NameValueSet, type Value, emptyContext, merged, textValue } from '../policy/values.ts'
 import { type Voting, VotingShape, defaultVoting, isQuorate, settleVoting } from '../survival/quorum.ts'
@@ -29,6 +29,7 @@ export type ClusterState = Rec & {
   /** unresponsive */ readonly silent: SortedSet<string>
   /** lostNodes */ readonly away: SortedSet<number>
   readonly permanentlyScored: SortedSet<string>
+  readonly permanentScores: SortedMap<number, List<Promotion>>
   readonly standby: SortedSet<number>
   readonly maintenance: SortedSet<number>
   readonly revoked: SortedSet<string>
@@ -58,6 +59,7 @@ export const ClusterStateShape: RecordShape = {
     { name: 'silent', source: 'unresponsive', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'away', source: 'lostNodes', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'permanentlyScored', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'permanentScores', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'list', of: PromotionShape } } },
     { name: 'standby', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'maintenance', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'revoked', shape: { kind: 'set', of: { kind: 'text' } } },
@@ -73,6 +75,7 @@ const ClusterState$ = maker<ClusterState>(
   'silent',
   'away',
   'permanentlyScored',
+  'permanentScores',
   'standby',
   'maintenance',
   'revoked',
@@ -90,6 +93,7 @@ export function stateWithoutFaults(cib: Cib): ClusterState {
     silent: emptySet<string>(),
     away: emptySet<number>(),
     permanentlyScored: emptySet<string>(),
+    permanentScores: emptyMap<number, List<Promotion>>(),
     standby: emptySet<number>(),
     maintenance: emptySet<number>(),
     revoked: emptySet<string>(),
@@ -106,12 +110,12 @@ export function kindOf(node: NodeEntry): string {
 
 /** The corosync nodes. Any other node is online only while its connection is. */
 export function ringNodes(cib: Cib): SortedSet<number> {
-  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '49:81')) === 'cluster'))
+  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '51:81')) === 'cluster'))
 }
 
 /** The corosync nodes that are online. */
 export function members(cib: Cib): SortedSet<number> {
-  return only(ringNodes(cib), h => isUp(itemAt(cib.nodes, h, '52:73')))
+  return only(ringNodes(cib), h => isUp(itemAt(cib.nodes, h, '54:73')))
 }
 
 export function isUp(node: NodeEntry): boolean {
@@ -137,21 +141,21 @@ export function updateQuorumAndDc(cluster: ClusterState): ClusterState {
           nodes: replaceAt(
             cluster2.cib.nodes,
             h,
-            alter(itemAt(cluster2.cib.nodes, h, '69:9'), {
+            alter(itemAt(cluster2.cib.nodes, h, '71:9'), {
               permanent: replaceAt(
-                itemAt(cluster2.cib.nodes, h, '69:9').permanent,
+                itemAt(cluster2.cib.nodes, h, '71:9').permanent,
                 0,
-                alter(itemAt(itemAt(cluster2.cib.nodes, h, '69:9').permanent, 0, '69:9'), {
+                alter(itemAt(itemAt(cluster2.cib.nodes, h, '71:9').permanent, 0, '71:9'), {
                   values: put(
-                    itemAt(itemAt(cluster2.cib.nodes, h, '69:9').permanent, 0, '69:9').values,
+                    itemAt(itemAt(cluster2.cib.nodes, h, '71:9').permanent, 0, '71:9').values,
                     '#is_dc',
                     booleanValue(h === first(up)),
                   ),
                 }),
-                '69:9',
+                '71:9',
               ),
             }),
-            '69:9',
+            '71:9',
           ),
         }),
       })
@@ -181,10 +185,10 @@ export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): 
       permanent: replaceAt(
         node.permanent,
         0,
-        alter(itemAt(node.permanent, 0, '102:14'), {
-          values: put(itemAt(node.permanent, 0, '102:14').values, name2, valueOne),
+        alter(itemAt(node.permanent, 0, '104:14'), {
+          values: put(itemAt(node.permanent, 0, '104:14').values, name2, valueOne),
         }),
-        '102:14',
+        '104:14',
       ),
     })
   }

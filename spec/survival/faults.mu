@@ -142,6 +142,15 @@ fn bringAllUp(inout cluster: ClusterState, setup: FixedSetup) {
   updateQuorumAndDc(cluster)
 }
 
+/// Ends standby and maintenance of all nodes, and cleans up all resources.
+fn withoutImpediments(inout cluster: ClusterState) {
+  for h in indices(cluster.cib.nodes) {
+    setNodeFlag(cluster, h, "standby", false)
+    setNodeFlag(cluster, h, "maintenance", false)
+  }
+  cleanUpResources(cluster, { r.name for r in cluster.cib.resources })
+}
+
 /// Replaces the promotion scores of a resource with those that its agent is known to set on each node.
 fn withPromotionScores(inout cluster: ClusterState, name: text, scores: map<int, int>) {
   for h, score in scores {
@@ -252,7 +261,7 @@ fn rejoinNode(inout cluster: ClusterState, setup: FixedSetup, h: int) {
   cluster.lostNodes := cluster.lostNodes - { h }
   cluster.defects := { d for d in cluster.defects where d.host != h and d.name != node.name }
   cluster.cib.nodes[h] := asOnline(
-    node with { promotions: [] },
+    node with { promotions: get(cluster.permanentScores, h) ?? [] },
     emptyHistory with {
       transient: withoutAttributes(setup.attributes[h], { "shutdown", "terminate", "standby", "#node-unfenced" })
     }

@@ -211,7 +211,11 @@ fn withInstanceNumber(history: NodeHistory, job: Job): Job {
 /// Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
 fn applyFencing(inout cluster: ClusterState, h: int) {
   cluster.defects := { d for d in cluster.defects where d.host != h }
-  let node = withNodeFlag(asFenced(cluster.cib.nodes[h]), "#node-unfenced", false) with { promotions: [] }
+  let node = withNodeFlag(
+    asFenced(cluster.cib.nodes[h]),
+    "#node-unfenced",
+    false
+  ) with { promotions: get(cluster.permanentScores, h) ?? [] }
   if kindOf(node) == "cluster" or isSatellite(node) {
     cluster.cib.nodes[h] := node
     cluster.lostNodes := cluster.lostNodes + { h }

@@ -1,6 +1,6 @@
 /// The state of a cluster that `muster check CIB.xml` explores: its CIB, and the faults that the CIB does not record.
 
-use policy/cib: Cib, NodeEntry
+use policy/cib: Cib, NodeEntry, Promotion
 use policy/unpack/nodes: isSatellite
 use policy/values: NameValueSet, Value, merged, emptyContext, textValue
 use survival/quorum: Voting, defaultVoting, isQuorate, settleVoting
@@ -20,6 +20,8 @@ type ClusterState as "Situation" = {
   lostNodes as "away": set<int>,
   // The resources whose promotion scores are node attributes in the configuration, which a stop does not remove.
   permanentlyScored: set<text>,
+  // Those scores for each node, which also outlast its restart.
+  permanentScores: map<int, list<Promotion>> = {},
   // The remaining fields record the injected faults that a later event may undo. `revoked` lists tickets.
   standby: set<int>,
   maintenance: set<int>,

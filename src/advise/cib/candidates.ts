@@ -125,7 +125,7 @@ function raiseStickiness(top: string, subject: Subject): readonly Change[] {
 
 /** The mandatory ordering constraints that a resource depends on, directly or indirectly, the nearest first. */
 function ordersBefore(name: string, subject: Subject): readonly Order[] {
-  const orders = subject.orders.filter(one => one.strength === 'Mandatory')
+  const orders = [...subject.orders, ...subject.setOrders].filter(one => one.strength === 'Mandatory')
   const earlier = edgesOf(orders.map(one => [subject.top(one.next), subject.top(one.first)] as const))
   return [...reachable(earlier, subject.top(name))].flatMap(top => orders.filter(one => subject.top(one.next) === top))
 }

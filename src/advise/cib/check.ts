@@ -2,7 +2,7 @@
  * Checks a Pacemaker CIB, in two ways. Static checks inspect the configuration; each is a function `…Findings` that this file
  * calls. A bounded search (`search/`) injects faults, runs the scheduler spec until the cluster is idle, and checks the
  * properties of `spec/survival`. `candidates` proposes a remedy for each violation, `trials` checks it by another search, and
- * `wording` describes it.
+ * `wording` describes it. Findings about what constraints bring about need a state in which the scheduler does it (`witnesses`).
  *
  * Terms from the specs: a host is a node's index; a scene is the cluster after it has reacted to an event; a survey lists where
  * each resource runs; a lack is a resource that should run or be promoted and is not; a bar is the reason why one node cannot
@@ -40,6 +40,7 @@ import { switchedOffFindings } from './switched-off.ts'
 import { ticketFindings } from './tickets.ts'
 import { timeoutFindings } from './timeouts.ts'
 import { Trials } from './trials.ts'
+import { Witnesses } from './witnesses.ts'
 
 export interface CibCheck {
   readonly file: string
@@ -95,7 +96,7 @@ export async function checkCib(
   )
   // Skip the early overview, so that a warning about a misspelt name comes before the placement that it distorts.
   const isStatusOnly = diagnostics.some(({ assumed }) => assumed === 'constraints')
-  const { found, stopped, ...search } = await explore(
+  const { found, witnessed, stopped, ...search } = await explore(
     subject,
     misspelt.length > 0 || isStatusOnly ? { ...options, early: () => {} } : options,
     premises,
@@ -107,11 +108,9 @@ export async function checkCib(
     leftoverFindings,
     switchedOffFindings,
     ineffectiveFindings,
-    contradictionFindings,
     ignoredFindings,
     rejectedFindings,
     resourceFindings,
-    storageFindings,
     ticketFindings,
     timeoutFindings,
   ]
@@ -120,6 +119,7 @@ export async function checkCib(
     ...(options.xml ? schemaFindings(options.xml) : []),
     ...(hasNodes ? found : []),
     ...quorumFindings(overview),
+    ...witnessed.findings,
     ...staticChecks.flatMap(find => find(subject)),
   ]
     .filter(one => !isStatusOnly || one.property !== 'forgiven')
@@ -133,6 +133,9 @@ export async function checkCib(
           `the search was stopped (${stopped}) at fault ${explored.searched + 1} of ${options.faults}${limitHint(stopped)}`,
         ]
       : []),
+    ...(witnessed.isComplete || explored.searched < options.faults
+      ? []
+      : [`the check of the constraints was stopped (${stopped})${limitHint(stopped)}`]),
     ...(diagnostics.some(one => one.code === 'CB008')
       ? ['some lines could not be parsed, and may change all that follows']
       : []),
@@ -197,8 +200,17 @@ async function explore(subject: Subject, options: CibOptions, { assumptions, ...
       start.survey,
     )),
     ...placementFindings(subject, work, start.survey),
-    ...constraintFindings(subject, start.survey, guessedRoles(assumptions)),
   ]
+  phase = 'checking the constraints'
+  const witnesses = new Witnesses(results.whole, subject)
+  const witnessed = await gathered(
+    [
+      storageFindings(subject, witnesses),
+      contradictionFindings(subject, witnesses),
+      constraintFindings(subject, witnesses, start.survey, guessedRoles(assumptions)),
+    ],
+    async () => witnesses.tally.effort > minWitnessEffort && (await over()),
+  )
   if (!found.some(one => one.property === 'runsOnce' && one.schedule.length > 0))
     found.push(...unfencedFindings(subject))
   const explored = {
@@ -208,7 +220,24 @@ async function explore(subject: Subject, options: CibOptions, { assumptions, ...
     ...tally,
     overview: overviewOf(subject, results, work, assumptions),
   }
-  return { explored, found, stopped }
+  return { explored, found, witnessed, stopped }
+}
+
+/** The effort that witnesses get even after the limit has ended the search: about a second. */
+const minWitnessEffort = 20_000
+
+/** Collects findings until `over` says that the limit is reached. */
+async function gathered(
+  sources: readonly Iterable<readonly CibFinding[]>[],
+  over: () => Promise<boolean>,
+): Promise<{ readonly findings: readonly CibFinding[]; readonly isComplete: boolean }> {
+  const findings: CibFinding[] = []
+  for (const source of sources)
+    for (const batch of source) {
+      findings.push(...batch)
+      if (await over()) return { findings, isComplete: false }
+    }
+  return { findings, isComplete: true }
 }
 
 /** Removes duplicates, marks accepted findings, and sorts by severity with the accepted ones last. */

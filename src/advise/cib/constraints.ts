@@ -1,51 +1,43 @@
-import type { ColocationConstraint } from '../../../gen/policy/cib.ts'
+import type { ColocationConstraint, Order } from '../../../gen/policy/cib.ts'
 import { promoted } from '../../../gen/policy/state.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import { isPromotable, isTrue } from './configured.ts'
 import { type CibFinding, finding, some } from './finding.ts'
-import { edgesOf, reachable } from './graph.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
+import type { Witnesses } from './witnesses.ts'
 
 /**
  * Finds colocations and orderings that probably do not do what was intended.
  * `survey` describes the cluster before any fault, in which the roles of the `guessed` primitives are assumed.
  */
-export function constraintFindings(
+export function* constraintFindings(
   subject: Subject,
+  witnesses: Witnesses,
   survey: Survey,
   guessed: readonly string[],
-): readonly CibFinding[] {
+): Generator<readonly CibFinding[]> {
   const mandatory = subject.colocations.filter(one => isMandatory(one) && new Set(subject.ends(one)).size === 2)
-  const later = edgesOf(
-    subject.orders.map(one => {
-      const [first, next] = subject.ends(one)
-      return one.firstTask === 'stop' && one.nextTask === 'stop' ? ([next, first] as const) : ([first, next] as const)
-    }),
-  )
-  const precedes = (first: string, next: string) => reachable(later, first).has(next)
-  const confining = mandatory.filter(one => confinesClone(one, subject))
-  const others = mandatory.filter(one => !confining.includes(one))
-  const unordered = others.filter(one => {
+  const pairs = new Set(mandatory.map(one => subject.ends(one).join()))
+  const unordered: ColocationConstraint[] = []
+  yield mandatory.flatMap(one => colocatedGroupMember(one, subject))
+  yield subject.colocations.flatMap(one => groupAntiColocation(one, subject))
+  for (const one of mandatory) {
     const [primary, dependent] = subject.ends(one)
-    return !precedes(primary, dependent) && !precedes(dependent, primary)
-  })
-  const reversed = others.filter(one => {
-    const [primary, dependent] = subject.ends(one)
-    const mutual = () => mandatory.some(other => subject.ends(other).join() === [dependent, primary].join())
-    return precedes(dependent, primary) && !precedes(primary, dependent) && !isAddress(dependent, subject) && !mutual()
-  })
-  return [
-    ...mandatory.flatMap(one => colocatedGroupMember(one, subject)),
-    ...subject.colocations.flatMap(one => groupAntiColocation(one, subject)),
-    ...confining.map(one => confinedClone(one, subject)),
-    ...reversed.map(one => reversedColocation(one, subject)),
-    ...withoutOrder(
-      unordered.filter(one => !isAddress(subject.ends(one)[1], subject)),
-      subject,
-    ),
-    ...withoutColocation(subject, survey, new Set(guessed.map(name => subject.top(name)))),
-    ...mandatory.flatMap(one => orderedOnStart(one, subject)),
-  ]
+    const waiting = (later: string, earlier: string, task: 'start' | 'stop'): string =>
+      witnesses.waiting([later, task], [earlier, task])
+    if (confinesClone(one, subject)) {
+      yield witnesses.hostsOf(dependent).size === 1 ? [confinedClone(one, subject)] : []
+    } else if (!isAddress(dependent, subject) && waiting(dependent, primary, 'start') === 'none') {
+      const back = waiting(primary, dependent, 'start')
+      const stops = [waiting(primary, dependent, 'stop'), waiting(dependent, primary, 'stop')]
+      if ([back, ...stops].every(each => each === 'none')) unordered.push(one)
+      yield back !== 'none' && !pairs.has([dependent, primary].join()) ? [reversedColocation(one, subject)] : []
+    }
+    yield orderedOnStart(one, subject, witnesses)
+  }
+  yield withoutOrder(unordered, subject)
+  const guessedTops = new Set(guessed.map(name => subject.top(name)))
+  for (const order of subject.orders) yield withoutColocation(order, subject, witnesses, survey, guessedTops)
 }
 
 /** Whether a resource consists only of IP addresses, which are often colocated with a service regardless of start order. */
@@ -110,21 +102,14 @@ function reversedColocation(one: ColocationConstraint, subject: Subject): CibFin
 }
 
 /** A resource that runs with the promoted instance, and waits only for its start, may start before the promotion. */
-function orderedOnStart(one: ColocationConstraint, subject: Subject): CibFinding[] {
+function orderedOnStart(one: ColocationConstraint, subject: Subject, witnesses: Witnesses): CibFinding[] {
   const [primary, dependent] = subject.ends(one)
   if (one.primary.role !== promoted || one.dependent.role === promoted) return []
-  const bound = subject.boundTo(dependent)
-  if (
-    subject.orders.some(
-      order => order.firstTask === 'promote' && subject.ends(order)[0] === primary && bound.has(subject.ends(order)[1]),
-    )
-  )
-    return []
   const order = subject.orders.find(
     it =>
       it.firstTask === 'start' && it.nextTask === 'start' && subject.ends(it).join() === [primary, dependent].join(),
   )
-  if (!order) return []
+  if (!order || witnesses.waiting([dependent, 'start'], [primary, 'promote']) !== 'none') return []
   const meaning = `${order.name} waits only for the start of ${primary}, so ${dependent} may start before the promotion.`
   return [
     finding(
@@ -152,27 +137,32 @@ function withoutOrder(mandatory: readonly ColocationConstraint[], subject: Subje
   ]
 }
 
-/** Finds orderings without a colocation. A resource that waits for a promotion almost always belongs on the promoted node. */
-function withoutColocation(subject: Subject, { services }: Survey, guessed: ReadonlySet<string>): CibFinding[] {
+/** Finds an ordering without a colocation. A resource that waits for a promotion almost always belongs on the promoted node. */
+function withoutColocation(
+  order: Order,
+  subject: Subject,
+  witnesses: Witnesses,
+  { services }: Survey,
+  guessed: ReadonlySet<string>,
+): CibFinding[] {
   const where = (top: string) =>
     some(
       services.values.flatMap(one =>
         one.top === top ? (one.cloned ? one.leaders : one.hosts).items.map(h => subject.node(h)) : [],
       ),
     )
-  return subject.orders.flatMap(order => {
-    const [first, next] = subject.ends(order)
-    const promotes = order.firstTask === 'promote'
-    if (order.strength !== 'Mandatory' || order.nextTask !== 'start' || subject.isCloned(next)) return []
-    if (subject.isCloned(first) !== promotes || subject.boundTo(first).has(next)) return []
-    if (subject.colocations.some(one => subject.ends(one).every(top => top === first || top === next))) return []
-    const [primary, here, there] = [promotes ? `the promoted ${first}` : first, where(next), where(first)]
-    const apart =
-      here && there && here !== there && !guessed.has(first)
-        ? `it runs on ${here}, and ${primary} on ${there}`
-        : `it may run on a different node than ${primary}`
-    const meaning = `${order.name} orders the start of ${next}, but does not colocate it: ${apart}.`
-    const remedy = `if they belong together, colocate ${next} with ${primary}, score INFINITY`
-    return finding(promotes ? 'warning' : 'note', 'together', subject.lines(order.name), meaning, remedy)
-  })
+  const [first, next] = subject.ends(order)
+  const promotes = order.firstTask === 'promote'
+  if (order.strength !== 'Mandatory' || order.nextTask !== 'start' || subject.isCloned(next)) return []
+  if (subject.isCloned(first) !== promotes || subject.boundTo(first).has(next)) return []
+  if (subject.colocations.some(one => subject.ends(one).every(top => top === first || top === next))) return []
+  if (!witnesses.canRunApart(next, first, promotes)) return []
+  const [primary, here, there] = [promotes ? `the promoted ${first}` : first, where(next), where(first)]
+  const apart =
+    here && there && here !== there && !guessed.has(first)
+      ? `it runs on ${here}, and ${primary} on ${there}`
+      : `it may run on a different node than ${primary}`
+  const meaning = `${order.name} orders the start of ${next}, but does not colocate it: ${apart}.`
+  const remedy = `if they belong together, colocate ${next} with ${primary}, score INFINITY`
+  return [finding(promotes ? 'warning' : 'note', 'together', subject.lines(order.name), meaning, remedy)]
 }

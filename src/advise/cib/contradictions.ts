@@ -1,12 +1,15 @@
-import type { ColocationConstraint, Location } from '../../../gen/policy/cib.ts'
+import type { ColocationConstraint, Location, Order } from '../../../gen/policy/cib.ts'
 import { promoted } from '../../../gen/policy/state.ts'
 import { type CibFinding, finding, some } from './finding.ts'
 import { edgesOf, reachable, undirected } from './graph.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
+import type { Witnesses } from './witnesses.ts'
 
-/** Finds constraints that cannot all be satisfied. */
-export function contradictionFindings(subject: Subject): readonly CibFinding[] {
-  return [...bannedPreferences(subject), ...conflictingColocations(subject), ...orderingCycles(subject)]
+/** Finds constraints that cannot all be satisfied. The graphs below name the suspects, and the scheduler confirms them. */
+export function* contradictionFindings(subject: Subject, witnesses: Witnesses): Generator<readonly CibFinding[]> {
+  yield bannedPreferences(subject)
+  yield* conflictingColocations(subject, witnesses)
+  yield orderingCycles(subject, witnesses)
 }
 
 function contradiction(subject: Subject, ids: readonly string[], meaning: string): CibFinding {
@@ -30,29 +33,26 @@ function bannedPreferences(subject: Subject): CibFinding[] {
 }
 
 /** Finds mandatory anti-colocations between colocated resources. Clones are skipped, as a colocation binds only one instance. */
-function conflictingColocations(subject: Subject): CibFinding[] {
+function* conflictingColocations(subject: Subject, witnesses: Witnesses): Generator<readonly CibFinding[]> {
   const isPlain = (one: ColocationConstraint) =>
     one.attribute === '#uname' && !subject.ends(one).some(top => subject.isCloned(top))
   const plain = subject.colocations.filter(isPlain)
   const mandatory = plain.filter(isMandatory)
   const edges = undirected(mandatory.map(one => subject.ends(one)))
-  return plain.filter(isBan).flatMap(apart => {
+  for (const apart of plain.filter(isBan)) {
     const [primary, dependent] = subject.ends(apart)
     const bound = reachable(edges, primary)
-    if (!bound.has(dependent)) return []
-    const by =
-      primary === dependent ? [primary] : mandatory.filter(one => bound.has(subject.ends(one)[0])).map(one => one.name)
+    if (!bound.has(dependent)) continue
+    const chain = primary === dependent ? [] : mandatory.filter(one => bound.has(subject.ends(one)[0]))
+    const by = primary === dependent ? [primary] : chain.map(one => one.name)
     const pair = `${subject.name(apart.dependent.resource)} away from ${subject.name(apart.primary.resource)}`
-    return contradiction(
-      subject,
-      [apart.name, ...by],
-      `${apart.name} keeps ${pair}, but they are colocated by ${some(by)}.`,
-    )
-  })
+    const meaning = `${apart.name} keeps ${pair}, but they are colocated by ${some(by)}.`
+    yield witnesses.honours([apart, ...chain]) ? [] : [contradiction(subject, [apart.name, ...by], meaning)]
+  }
 }
 
 /** Finds cycles among mandatory start orderings. A group's start begins before its first member's and ends after its last member's. */
-function orderingCycles(subject: Subject): CibFinding[] {
+function orderingCycles(subject: Subject, witnesses: Witnesses): CibFinding[] {
   const [begin, end] = [(at: number) => 2 * at, (at: number) => 2 * at + 1]
   const orders = subject.orders.filter(
     one => one.strength === 'Mandatory' && one.firstTask === 'start' && one.nextTask === 'start',
@@ -63,7 +63,9 @@ function orderingCycles(subject: Subject): CibFinding[] {
   })
   const edges = edgesOf([...inner, ...orders.map(one => [end(one.first), begin(one.next)] as const)])
   const cyclic = orders.filter(one => reachable(edges, begin(one.next)).has(end(one.first)))
-  if (cyclic.length === 0) return []
+  const isHonoured = (one: Order): boolean =>
+    witnesses.waiting([subject.name(one.next), 'start'], [subject.name(one.first), 'start']) === 'all'
+  if (cyclic.every(isHonoured)) return []
   const ids = cyclic.map(one => one.name)
   const names = cyclic.flatMap(one => [subject.name(one.first), subject.name(one.next)])
   return [

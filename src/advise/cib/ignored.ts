@@ -10,7 +10,7 @@ import {
   replacedOptions,
   scoreOptions,
 } from '../../formats/cib/option-names.ts'
-import { within } from '../../formats/cib/xml.ts'
+import { type Element, within } from '../../formats/cib/xml.ts'
 import { nearest } from '../../formats/nearest.ts'
 import { type ConfiguredResource, isClone, operationsOf, outermost, type Setting, settingsIn } from './configured.ts'
 import { type CibFinding, finding } from './finding.ts'
@@ -47,6 +47,7 @@ export function ignoredIn({ document, options, defaults, resources }: Subject): 
       : []),
     ...[...resources.values()].flatMap(one => [
       ...ofResource(one, settingsIn(document, one.element, 'instance_attributes')),
+      ...operationsOf(document, one).flatMap(operation => neverCalled(operation, one.id)),
       ...operationsOf(document, one).flatMap(operation =>
         ['instance_attributes', 'meta_attributes'].flatMap(sets =>
           unknown(
@@ -94,6 +95,39 @@ function ofResource(one: ConfiguredResource, parameters: Settings): readonly Ign
       'remove it, or clone the resource',
     ),
   ]
+}
+
+const calledActions = [
+  'start',
+  'stop',
+  'monitor',
+  'promote',
+  'demote',
+  'notify',
+  'reload',
+  'migrate_to',
+  'migrate_from',
+]
+/** Agents declare these, and the tools copy them into the CIB. */
+const declaredActions = [
+  'reload-agent',
+  'restart',
+  'status',
+  'recover',
+  'methods',
+  'meta-data',
+  'validate-all',
+  'usage',
+]
+
+/** An operation without an interval only gives the settings of an action that the scheduler calls by that name. */
+function neverCalled({ attributes: { name = '', interval = '' }, line }: Element, owner: string): Ignored[] {
+  if (readMs(interval) || calledActions.includes(name) || declaredActions.includes(name)) return []
+  const meant = nearest(name, calledActions)
+  const remedy = /^defaults?$/.test(name)
+    ? 'use the operation defaults (pcs resource op defaults, or op_defaults), or name each operation'
+    : meant && `write ${meant} instead`
+  return remedy ? [ignored(`the operation ${name}, which is never called,`, owner, line, remedy)] : []
 }
 
 function ignored(what: string, owner: string, line: number, remedy: string): Ignored {

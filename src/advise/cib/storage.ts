@@ -1,13 +1,12 @@
-import { promoted } from '../../../gen/policy/state.ts'
-import { tags } from '../../../gen/tags.ts'
 import { mapOf } from '../../core/value.ts'
 import { readBoolean } from '../../formats/cib/data-types.ts'
 import { knownAgent } from '../../policy/known-agents.ts'
 import { parametersIn } from '../../policy/parameters.ts'
 import { isPromotable, outermost } from './configured.ts'
 import { type CibFinding, finding } from './finding.ts'
-import { edgesOf, reachable, undirected } from './graph.ts'
-import { isMandatory, type Subject } from './subject.ts'
+import { edgesOf } from './graph.ts'
+import type { Subject } from './subject.ts'
+import type { Witnesses } from './witnesses.ts'
 
 /** A parameter of `user` names a path that one of the `providers` makes available. */
 interface Need {
@@ -20,16 +19,19 @@ interface Need {
 const most = { providers: 64, depth: 32 }
 
 /** Finds the resources that need the storage of another, and are not tied to it. The search would let them start anywhere. */
-export function storageFindings(subject: Subject): readonly CibFinding[] {
-  const tiesOf = tiesIn(subject)
-  const found = new Map<string, CibFinding>()
+export function* storageFindings(subject: Subject, witnesses: Witnesses): Generator<readonly CibFinding[]> {
+  const reported = new Set<string>()
   for (const need of needsOf(subject)) {
-    const ties = need.providers.map(provider => tiesOf(need.user, provider))
+    const ties = need.providers.map(provider => tiesOf(need.user, provider, subject, witnesses))
     const best = ties.find(one => one.isColocated) ?? ties.find(one => one.isOrdered) ?? ties[0]
-    if (best && !ties.some(one => one.isColocated && one.isOrdered))
-      found.set(`${need.user} ${best.provider}`, untied(need, best, subject))
+    const pair = `${need.user} ${best?.provider}`
+    if (!best || ties.some(one => one.isColocated && one.isOrdered) || reported.has(pair)) {
+      yield []
+    } else {
+      reported.add(pair)
+      yield [untied(need, best, subject)]
+    }
   }
-  return [...found.values()]
 }
 
 /** Whether a top-level resource needs the storage of another. */
@@ -101,65 +103,32 @@ interface Ties {
   readonly opposed: readonly string[]
 }
 
-function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
-  // Two resources that each run with some instance of a clone may still be apart.
-  const binding = subject.colocations.filter(
-    ({ score, attribute, primary, dependent }) =>
-      isMandatory({ score }) &&
-      (attribute === '#uname' || attribute === '#id') &&
-      (!subject.isCloned(primary.resource) ||
-        primary.role === promoted ||
-        (subject.isCloned(dependent.resource) && dependent.role !== promoted)),
-  )
-  const together = undirected(binding.map(one => subject.ends(one)))
-  const among = subject.input.cib.constraints.items.flatMap(one => (one.kind === tags.RscSetOrder ? one._1.order : []))
-  const orders = [...subject.orders, ...among].filter(one => one.strength !== 'Serialize')
-  const edgeOf = (one: (typeof orders)[number]): readonly [later: string, earlier: string] => {
-    const [first, next] = subject.ends(one)
-    return one.nextTask === 'stop' || one.nextTask === 'demote' ? [first, next] : [next, first]
-  }
-  const earlier = edgesOf(orders.map(edgeOf))
-  /** The orders by which `next` waits for `first`, or for a resource that starts after it. */
-  const between = (first: string, next: string): string[] => {
-    const before = reachable(earlier, next)
-    const isAfterFirst = (name: string): boolean => name === first || reachable(earlier, name).has(first)
-    const found = (before.has(first) ? orders : []).filter(one => {
-      const [later, sooner] = edgeOf(one)
-      return later === next && sooner !== next && isAfterFirst(sooner)
-    })
-    return [...new Set(found.map(one => one.name))]
-  }
-  return (user, provider) => {
-    const [own, other] = [subject.top(user), subject.top(provider)]
-    const written = subject.resources.get(provider)
-    const byRole = written !== undefined && isPromotable(outermost(written))
-    if (own === other) {
-      const [first, next] = [subject.place(provider), subject.place(user)]
-      const groupIs = (option: string): boolean => readBoolean(written?.parent?.meta.get(option)?.value ?? '') !== false
-      return {
-        provider,
-        byRole,
-        opposed: [],
-        isColocated:
-          groupIs('collocated') ||
-          binding.some(one => one.primary.resource === first && one.dependent.resource === next),
-        isOrdered: groupIs('ordered') ? first < next : orders.some(one => one.first === first && one.next === next),
-      }
-    }
-    const isEverywhere = subject.isCloned(other) && !byRole
-    return {
-      provider,
-      byRole,
-      isColocated: isEverywhere || reachable(together, own).has(other),
-      isOrdered: reachable(earlier, own).has(other),
-      opposed: between(own, other),
-    }
+function tiesOf(user: string, provider: string, subject: Subject, witnesses: Witnesses): Ties {
+  const [own, other] = [subject.top(user), subject.top(provider)]
+  const written = subject.resources.get(provider)
+  const byRole = own !== other && written !== undefined && isPromotable(outermost(written))
+  const isEverywhere = own !== other && subject.isCloned(other) && !byRole
+  const isOneGroup = own === other && readBoolean(written?.parent?.meta.get('collocated')?.value ?? '') !== false
+  const follows = (resource: string): boolean =>
+    resource === own || /all|some/.test(witnesses.waiting([resource, 'start'], [user, 'start']))
+  // An order on the start of a promotable provider has the finding `ordered`.
+  const isOrdered = /all|unknown/.test(witnesses.waiting([user, 'start'], [provider, 'start']))
+  const opposed = (isOrdered || own === other ? [] : [...subject.orders, ...subject.setOrders]).filter(one => {
+    const ends = subject.ends(one)
+    const [first, next] = one.nextTask === 'stop' || one.nextTask === 'demote' ? [ends[1], ends[0]] : ends
+    return next === other && first !== other && follows(first)
+  })
+  return {
+    provider,
+    byRole,
+    isColocated: isEverywhere || isOneGroup || !witnesses.canRunApart(user, provider, byRole),
+    isOrdered,
+    opposed: [...new Set(opposed.map(one => one.name))],
   }
 }
 
 function untied({ user, parameter, path, providers }: Need, ties: Ties, subject: Subject): CibFinding {
-  const { provider, byRole, isColocated, isOrdered } = ties
-  const opposed = isOrdered ? [] : ties.opposed
+  const { provider, byRole, isColocated, isOrdered, opposed } = ties
   const [own, other] = [subject.top(user), subject.top(provider)]
   const lacks = [
     !isColocated && `keeps it on the same node${byRole ? ' as the promoted instance' : ''}`,

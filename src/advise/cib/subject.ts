@@ -18,6 +18,8 @@ export class Subject {
   readonly locations: readonly Location[]
   readonly colocations: readonly ColocationConstraint[]
   readonly orders: readonly Order[]
+  /** The orderings next to a resource set with require-all=false. */
+  readonly setOrders: readonly Order[]
   readonly #colocated: ReadonlyMap<string, readonly string[]>
   readonly #indices: ReadonlyMap<string, number>
 
@@ -36,6 +38,7 @@ export class Subject {
     this.locations = all.flatMap(one => (one.kind === tags.RscLocation ? one._1 : []))
     this.colocations = all.flatMap(one => (one.kind === tags.RscColocation ? one._1 : []))
     this.orders = all.flatMap(one => (one.kind === tags.RscOrder ? one._1 : []))
+    this.setOrders = all.flatMap(one => (one.kind === tags.RscSetOrder ? one._1.order : []))
     this.#indices = new Map(this.input.resources.map((one, at) => [one.entry.name, at]))
     this.#colocated = undirected(this.colocations.filter(one => one.score > 0).map(one => this.ends(one)))
   }

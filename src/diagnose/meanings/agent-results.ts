@@ -31,6 +31,11 @@ const unexpected: readonly (readonly [action: RegExp, result: RegExp, sentence: 
     /^ok$/i,
     ' It was running where the cluster expected it to be stopped, or was unpromoted where it should be promoted.',
   ],
+  [
+    /^(?:promote|demote)$/,
+    /^3$|unimplemented/i,
+    ' The agent does not implement promote and demote, so it cannot be used in a promotable clone.',
+  ],
   [/^start$/, /^7$|^not running(?: \(failed\))?$/i, ' It was not running when the start ended.'],
 ]
 

@@ -205,6 +205,9 @@ const rows: readonly Row[] = [
 
 const failedRun =
   /^Operation (?:force-)?(start|stop|promote|demote|validate|check(?=.* \([^:]+: ))[\w-]* for (\S+) \(\S+\) (?:returned|failed):? ((?:[1-79]|'(?!ok|OK)).*)/
+/** With `--full`, the tools first print the failures that the CIB records. */
+const recordedFailure =
+  /(?:Unexpected result \(.{1,300}?\) was recorded for|Processing failed) (\w+) of (\S+?)(?::\d+)? on ([\w.-]+)/g
 const exitReason = /^(?:> )?(?:stderr: )?ocf-exit-reason: ?(.*?)\.?$/
 
 /** Diagnoses `pcs resource debug-start` and the like. A failed run gets the first reason that follows it. */
@@ -233,7 +236,21 @@ export function manualRunTroubles(lines: readonly Line[]): readonly Trouble[] {
       unexplained = undefined
     }
   }
-  return found.map(one => about('run', one))
+  return [...found, ...(found.length > 0 ? recordedTroubles(lines) : [])].map(one => about('run', one))
+}
+
+function recordedTroubles(lines: readonly Line[]): readonly Trouble[] {
+  const failures = new Map<string, { readonly at: Line; readonly nodes: Set<string> }>()
+  for (const at of lines)
+    for (const [, action, resource, node = ''] of at.text.matchAll(recordedFailure)) {
+      const what = `${action} of ${resource}`
+      const known = failures.get(what) ?? { at, nodes: new Set<string>() }
+      failures.set(what, { ...known, nodes: known.nodes.add(node) })
+    }
+  const next = 'crm_mon -1rf shows the reasons; remove them, and clean up the resource'
+  return [...failures].map(([what, { at, nodes }]) =>
+    trouble('error', at, `The cluster has recorded that the ${what} failed on ${[...nodes].join(' and ')}.`, next),
+  )
 }
 
 function withReason(failure: Trouble, reason: string): Trouble {

@@ -95,3 +95,11 @@ test('a link on loopback is an error only if a status misses other nodes', () =>
   expect(said(...ring)).toEqual([expect.stringMatching(/^open: corosync is bound to the loopback/)])
   expect(said(...unclean, ...ring)[0]).toMatch(/^error: corosync is bound to the loopback/)
 })
+
+test('a promotion by hand names an agent without promote, and the failures that the cluster has recorded', () => {
+  const recorded = node => `warning: Unexpected result (error) was recorded for start of tank:0 on ${node} at Mar  2`
+  const result = 'Operation force-promote for tank (ocf:heartbeat:ZFS) returned 3 (unimplemented feature)'
+  const all = said('[root@elm ~]# pcs resource debug-promote tank --full', recorded('elm'), recorded('oak'), result)
+  expect(all.join()).toContain('cannot be used in a promotable clone')
+  expect(all.join()).toContain('the start of tank failed on elm and oak')
+})

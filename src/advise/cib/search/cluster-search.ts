@@ -1,10 +1,11 @@
 import type { Cib } from '../../../../gen/policy/cib.ts'
+import { emptyContext, merged } from '../../../../gen/policy/values.ts'
 import { asRecorded, bringAllUp, withPromotionScores } from '../../../../gen/survival/faults.ts'
 import { multipleActive, type ReactionResult } from '../../../../gen/survival/properties.ts'
 import type { Voting } from '../../../../gen/survival/quorum.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
-import { members } from '../../../../gen/survival/situation.ts'
-import { mapOf, rec, type SortedSet, setOf } from '../../../core/value.ts'
+import { type ClusterState, members } from '../../../../gen/survival/situation.ts'
+import { mapOf, rec, setOf } from '../../../core/value.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { PolicyInput } from '../../../policy/input.ts'
 import { promotionsOf } from '../../../policy/nodes.ts'
@@ -99,16 +100,22 @@ export function scopeOf(document: Document, input: PolicyInput): Scope {
   return {
     root: document.root,
     site: siteOf(document, input),
-    start: rec({ ...asRecorded(input.cib), permanentlyScored: permanentlyScoredIn(input.cib) }),
+    start: rec({ ...asRecorded(input.cib), ...permanentScoresIn(input.cib) }),
     failing,
     devices,
     tries: 'all',
   }
 }
 
-function permanentlyScoredIn({ nodes }: Cib): SortedSet<string> {
-  const names = nodes.items.flatMap(node => node.permanent.items.flatMap(block => block.values.keys))
-  return setOf(promotionsOf(new Map(names.map(name => [name, '']))).items.map(one => one.name))
+function permanentScoresIn({ nodes }: Cib): Pick<ClusterState, 'permanentScores' | 'permanentlyScored'> {
+  const scores = nodes.items.map(({ permanent }, host) => {
+    const values = [...merged(permanent, emptyContext)].map(([name, { text }]) => [name, text] as const)
+    return [host, promotionsOf(new Map(values))] as const
+  })
+  return {
+    permanentScores: mapOf(scores.filter(([, own]) => own.size > 0)),
+    permanentlyScored: setOf(scores.flatMap(([, own]) => own.items.map(one => one.name))),
+  }
 }
 
 /** Estimates the effort of a search, assuming three possible faults for each node and each running instance. */

@@ -16,6 +16,30 @@ import { reconfigured, type Scope } from './scope.ts'
  * This is not exact: Pacemaker breaks ties between nodes by their number of resources, and a part counts only its own.
  */
 export function* partsOf(whole: Scope): Generator<Scope> {
+  const division = divisionOf(whole)
+  if (!division) return yield whole
+  const { shared, connectedTo, part } = division
+  const entries = whole.start.cib.resources.items
+  const taken = new Set([...shared, ...connectedTo(indicesOf(entries, one => one.name === whole.devices.items[0]))])
+  if (taken.size > 0) yield { ...part(taken), devices: whole.devices }
+  for (const at of entries.keys()) {
+    if (taken.has(at)) continue
+    const members = connectedTo([at])
+    for (const one of members) taken.add(one)
+    yield part(members)
+  }
+}
+
+/** Resources are given by their index. */
+interface Division {
+  /** The resources that are in every part. */
+  readonly shared: ReadonlySet<number>
+  readonly connectedTo: (resources: readonly number[]) => ReadonlySet<number>
+  readonly part: (members: ReadonlySet<number>) => Scope
+}
+
+/** Returns `undefined` if so many resources are shared that each part would be almost the whole cluster. */
+export function divisionOf(whole: Scope): Division | undefined {
   const { cib } = whole.start
   const entries = cib.resources.items
   const onBase = linksToBases(cib)
@@ -23,13 +47,12 @@ export function* partsOf(whole: Scope): Generator<Scope> {
   const own = linksIn(cib).filter(one => !cut.has(String(one)))
   const links = undirected(own)
   const needs = edgesOf([...own, ...own.map(([a, b]): Link => [b, a]), ...onBase])
-  const around = (test: (entry: ResourceEntry) => boolean) => reachable(links, ...indicesOf(entries, test))
+  const connectedTo = (resources: readonly number[]): ReadonlySet<number> => reachable(links, ...resources)
   const shared = reachable(
     needs,
-    ...around(one => one.type === 'remote' || merged(one.meta, emptyContext).has('provides')),
+    ...connectedTo(indicesOf(entries, one => one.type === 'remote' || merged(one.meta, emptyContext).has('provides'))),
   )
-  // With so many shared resources, each part would be almost the whole cluster.
-  if (2 * shared.size > entries.length) return yield whole
+  if (2 * shared.size > entries.length) return undefined
   const part = (members: ReadonlySet<number>): Scope => {
     const needed = reachable(needs, ...members)
     const names = (all: Iterable<number>) => setOf([...all].map(at => entries[at]?.name ?? ''))
@@ -43,14 +66,7 @@ export function* partsOf(whole: Scope): Generator<Scope> {
       devices: setOf([]),
     }
   }
-  const taken = new Set([...shared, ...around(one => one.name === whole.devices.items[0])])
-  if (taken.size > 0) yield { ...part(taken), devices: whole.devices }
-  for (const at of entries.keys()) {
-    if (taken.has(at)) continue
-    const members = reachable(links, at)
-    for (const one of members) taken.add(one)
-    yield part(members)
-  }
+  return { shared, connectedTo, part }
 }
 
 type Link = readonly [number, number]
