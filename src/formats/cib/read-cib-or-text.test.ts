@@ -249,3 +249,23 @@ test('any mixture of lines and words is read or refused, with positions inside t
     }),
   )
 })
+
+describe('pcs commands reach as far as real pcs lets them', () => {
+  const base = ['create one Dummy meta target-role=Stopped is-managed=false', 'create two Dummy']
+  const factsAfter = (...lines) => {
+    const text = [...base, ...lines].map(line => `pcs ${line.startsWith('constraint') ? '' : 'resource '}${line}\n`)
+    return [...factsOf(readCibOrText(text.join(''), 'commands').root)].join('\n')
+  }
+
+  test.each([
+    [['clone one', 'enable one-clone'], /one meta_attributes nvpair\(name=is-managed/, /target-role/],
+    [['group add g one', 'manage g'], /target-role/, /is-managed/],
+    [['group add g two', 'unmanage g'], /two meta_attributes nvpair\(name=is-managed/, /g meta_attributes/],
+    [['constraint order one then two', 'clone two'], /then=two-clone/, /then=two\)/],
+    [['group add g one', 'clone g', 'ungroup g'], /g-clone has one/, /group/],
+    [['constraint order set one set two', 'constraint order delete two'], /ref\(id=one/, /ref\(id=two/],
+  ])('%j', (lines, present, absent) => {
+    expect(factsAfter(...lines)).toMatch(present)
+    expect(factsAfter(...lines)).not.toMatch(absent)
+  })
+})

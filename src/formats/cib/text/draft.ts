@@ -124,17 +124,23 @@ export class Draft {
         .filter(inner => inner === one || this.parents.has(inner))
         .map(inner => inner.attributes.id ?? ''),
     )
-    const names = (ids: readonly (string | undefined)[]) => ids.some(id => id !== undefined && gone.has(id))
-    this.unconstrain(at, ({ attributes: a, children }) => {
-      const sets = children.filter(child => child.name === 'resource_set')
-      for (const set of sets) set.children = set.children.filter(ref => !names([ref.attributes.id]))
-      return sets.length > 0
-        ? sets.every(set => set.children.length === 0)
-        : names([a.rsc, a['with-rsc'], a.first, a.then])
-    })
+    this.unname(at, gone)
     this.release(one, at)
     for (const id of gone) this.resources.delete(id)
     if (parent && parent.name !== 'bundle' && this.membersOf(parent).length === 0) this.remove(parent, at)
+  }
+
+  /** Removes the constraints that name these resources, optionally of one `kind`. Resource sets only lose them, until they are empty. */
+  unname(at: Position, gone: ReadonlySet<string>, kind?: string): void {
+    const names = (ids: readonly (string | undefined)[]): boolean => ids.some(id => id !== undefined && gone.has(id))
+    this.unconstrain(at, one => {
+      const { name, attributes: a, children } = one
+      if (name !== (kind ?? name)) return false
+      if (!children.some(child => child.name === 'resource_set')) return names([a.rsc, a['with-rsc'], a.first, a.then])
+      for (const set of children) set.children = set.children.filter(ref => !names([ref.attributes.id]))
+      one.children = children.filter(set => set.children.length > 0)
+      return one.children.length === 0
+    })
   }
 
   /** Changes the first set of this kind, as the tools do. An empty value deletes the name. */

@@ -123,7 +123,7 @@ export const constraintCommands: Readonly<Record<string, (words: Words, draft: D
   'location delete': remove,
   'order delete': (words, draft) => {
     const ids = words.all(identifier)
-    draft.unconstrain(words.start, ({ attributes: a }) => ids.includes(a.first ?? '') || ids.includes(a.then ?? ''))
+    draft.unname(words.start, new Set(ids), 'rsc_order')
   },
   'colocation delete': (words, draft) => {
     const [rsc, other] = [words.need('a resource'), words.need('a resource')]

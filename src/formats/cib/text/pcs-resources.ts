@@ -64,6 +64,11 @@ function cloned(one: DraftElement, sort: string, words: Words, draft: Draft, giv
   const id = given ?? words.take(/^(?!meta$|op$)[^=]+$/) ?? `${one.attributes.id}-${sort === 'master' ? sort : 'clone'}`
   const clone = draft.define('clone', id, words.start)
   draft.adopt(clone, one, words.start)
+  // pcs turns the constraints on a resource into constraints on its new clone.
+  draft.spend(words.start, draft.constraints.size)
+  for (const { name, attributes } of draft.constraints.values())
+    for (const end of name === 'rsc_ticket' ? [] : ['rsc', 'with-rsc', 'first', 'then'])
+      if (attributes[end] === one.attributes.id) attributes[end] = id
   if (sort !== 'clone') draft.setMeta(clone, words.start, { promotable: 'true' })
   do draft.set(clone, 'meta_attributes', words.pairs())
   while (words.take('meta'))
@@ -92,16 +97,47 @@ function join(
 /** Takes these members out of a group or clone, or all members if none is given. A parent that becomes empty is removed. */
 function dissolve(parent: DraftElement, members: readonly DraftElement[], at: Position, draft: Draft): void {
   if (parent.name === 'primitive') throw new ParseError(at, `the text does not show what is in ${parent.attributes.id}`)
-  for (const one of members.length > 0 ? members : draft.membersOf(parent)) draft.release(one, at)
-  if (draft.membersOf(parent).length === 0) draft.remove(parent, at)
+  const leaving = members.length > 0 ? members : draft.membersOf(parent)
+  const clone = draft.parents.get(parent)
+  for (const one of leaving) draft.release(one, at)
+  if (draft.membersOf(parent).length > 0) return
+  // The only member of a cloned group takes the group's place.
+  const [heir] = clone && leaving.length === 1 ? leaving : []
+  if (heir) draft.release(parent, at)
+  draft.remove(parent, at)
+  if (clone && heir) draft.adopt(clone, heir, at)
 }
 
+/** The elements that a command changes when it names a resource. */
+type Reach = (one: DraftElement, draft: Draft) => readonly DraftElement[]
+
 /** Returns a command that sets these meta-attributes on each resource that it names. An empty value deletes the attribute. */
-export function metaCommand(values: Readonly<Record<string, string>>): Command {
+export function metaCommand(values: Readonly<Record<string, string>>, reach: Reach = one => [one]): Command {
   return (words, draft) => {
-    for (const one of allNamed(words, draft)) draft.setMeta(one, words.start, values)
+    for (const one of allNamed(words, draft))
+      for (const reached of reach(one, draft)) draft.setMeta(reached, words.start, values)
   }
 }
+
+function parentsOf(one: DraftElement, draft: Draft): DraftElement[] {
+  const parent = draft.parents.get(one)
+  return parent ? [parent, ...parentsOf(parent, draft)] : []
+}
+
+/** pcs enables a clone or bundle together with the resource directly in it. */
+const withWrapper: Reach = (one, draft) => {
+  const wraps = ({ name }: DraftElement): boolean => name === 'clone' || name === 'bundle'
+  return [one, ...(wraps(one) ? draft.membersOf(one) : parentsOf(one, draft).slice(0, 1).filter(wraps))]
+}
+
+const withRelatives: Reach = (one, draft) => [
+  one,
+  ...parentsOf(one, draft),
+  ...draft.membersOf(one).flatMap(member => [member, ...draft.membersOf(member)]),
+]
+
+/** pcs unmanages primitives and bundles, and never a group or clone. */
+const primitivesAndBundle: Reach = (one, draft) => [...(one.name === 'bundle' ? [one] : []), ...draft.primitivesOf(one)]
 
 /** The command for a ban or a move. It adds the constraint that crm_resource leaves behind. */
 function locationCommand(bans: boolean): Command {
@@ -161,9 +197,9 @@ export const resourceCommands = {
     for (const one of allNamed(words, draft)) draft.remove(one, words.start)
   },
   disable: metaCommand({ 'target-role': 'Stopped' }),
-  enable: metaCommand({ 'target-role': '' }),
-  unmanage: metaCommand({ 'is-managed': 'false' }),
-  manage: metaCommand({ 'is-managed': '' }),
+  enable: metaCommand({ 'target-role': '' }, withWrapper),
+  unmanage: metaCommand({ 'is-managed': 'false' }, primitivesAndBundle),
+  manage: metaCommand({ 'is-managed': '' }, withRelatives),
   ban: locationCommand(true),
   'move-with-constraint': locationCommand(false),
   move: (words, draft, flags) => {
