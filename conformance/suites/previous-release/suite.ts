@@ -1,0 +1,124 @@
+/* Runs the scenarios, the tests of commands and the live suites of the previous release, unchanged, on today's product. */
+
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { runScenario } from '../../../src/simulate/scenario.ts'
+import { linkMachines, loadSources, packageRoot, readSources, shippedFolder } from '../../../src/spec-loader/load.ts'
+import { command } from '../../lab/command.ts'
+import type { SuiteResult } from '../suite.ts'
+import { excuses } from './excuses.ts'
+
+const previous = 'eee2db0e'
+
+interface Played {
+  readonly count: number
+  readonly failures: SuiteResult['failures']
+}
+
+const parts: Readonly<Record<string, (folder: string) => Promise<Played>>> = { scenarios, commands, live }
+
+export async function previousRelease(): Promise<SuiteResult> {
+  const wanted = process.env.MUSTER_PARTS?.split(',') ?? Object.keys(parts)
+  const all: Played[] = []
+  for (const name of wanted) {
+    const play = parts[name]
+    if (!play) throw new Error(`MUSTER_PARTS has ${name}; there are ${Object.keys(parts).join(', ')}`)
+    const folder = mkdtempSync(path.join(tmpdir(), 'muster-previous-'))
+    all.push(await play(folder).finally(() => process.env.MUSTER_KEEP || rmSync(folder, { recursive: true })))
+  }
+  const reasonOf = (name: string): string | undefined => excuses.find(([pattern]) => pattern.test(name))?.[1]
+  const failed = all.flatMap(one => one.failures)
+  const leftOut = failed.flatMap(({ name }) => [reasonOf(name) ?? []].flat().map(reason => ({ name, reason })))
+  const failures = failed.filter(({ name }) => reasonOf(name) === undefined)
+  const played = all.reduce((sum, one) => sum + one.count, 0) - leftOut.length
+  const told = all.map(({ count, failures: own }, i) => `${wanted[i]}: ${count - own.length} of ${count} pass`)
+  return {
+    suite: 'previous-release',
+    played,
+    matched: played - failures.length,
+    looks: played,
+    failures,
+    leftOut,
+    told,
+  }
+}
+
+/** Runs a script in `folder`, with this checkout as `$1`. `old PATTERN…` unpacks files of the release there. */
+async function script(folder: string, text: string): Promise<string> {
+  const old = `old() { git -C "$checkout" archive ${previous} | tar -x --wildcards "$@"; }; checkout=$1`
+  const words = ['env', '-C', folder, 'bash', '-eo', 'pipefail', '-c', `${old}\n${text}`, 'bash', packageRoot()]
+  const { ok, output } = await command(words, 7200)
+  if (!ok) throw new Error(`a step in ${folder} has failed: ${output}`)
+  return output
+}
+
+/** The old models and scenarios are a user's files on today's library. */
+async function scenarios(folder: string): Promise<Played> {
+  await script(folder, `old 'spec/*/models/*' 'spec/*/scenarios/*'`)
+  const own = readSources(path.join(folder, 'spec'))
+  const library = readSources(shippedFolder()).filter(one => !/\/(?:models|scenarios|mutants)\//.test(one.file))
+  const { program, diagnostics } = await loadSources([...library, ...own])
+  const errors = diagnostics.filter(one => one.severity === 'error')
+  if (!program || errors.length > 0) {
+    const lines = errors.map(({ file, span, message }) => `${file}:${span.line}: ${message}`)
+    return { count: 1, failures: [{ name: 'the scenarios compile', lines }] }
+  }
+  const link = { program, machineOf: await linkMachines(program), warnsOfInvariants: true }
+  const results = [...program.modules.values()].flatMap(one => one.scenarios).map(one => runScenario(one, link))
+  return {
+    count: results.length,
+    failures: results.flatMap(one =>
+      one.ok
+        ? []
+        : { name: `scenario "${one.title}"`, lines: [`${one.failure.file}:${one.failure.line}: ${one.failure.why}`] },
+    ),
+  }
+}
+
+const todaysTree = `(cd "$1"; git ls-files -z --cached --others --exclude-standard | tar -c --null -T - --ignore-failed-read) | tar -x
+  ln -s "$1/node_modules" .
+  git init -q; git fetch -q "$1" HEAD; git reset -q FETCH_HEAD`
+
+interface TestReport {
+  readonly numTotalTests: number
+  readonly testResults: readonly {
+    readonly name: string
+    readonly message: string
+    readonly assertionResults: readonly { readonly fullName: string; readonly failureMessages: readonly string[] }[]
+  }[]
+}
+
+/** `models.test.ts` is left out: it is about the mutants of that release's own specs. */
+async function commands(folder: string): Promise<Played> {
+  await script(
+    folder,
+    `${todaysTree}
+    find src/cli -name '*.test.ts' -delete; old 'src/cli/*.test.ts'
+    npx vitest run src/cli --exclude src/cli/check/models.test.ts --reporter json --outputFile report.json >/dev/null 2>&1 || true`,
+  )
+  const report = JSON.parse(readFileSync(path.join(folder, 'report.json'), 'utf8')) as TestReport
+  const failures = report.testResults.flatMap(({ name, message, assertionResults }) =>
+    [{ fullName: 'the file', failureMessages: message ? [message] : [] }, ...assertionResults].flatMap(
+      ({ fullName, failureMessages: [first] }) =>
+        first ? { name: `${path.relative(folder, name)}: ${fullName}`, lines: first.split('\n').slice(0, 6) } : [],
+    ),
+  )
+  return { count: report.numTotalTests, failures }
+}
+
+async function live(folder: string): Promise<Played> {
+  await script(
+    folder,
+    `${todaysTree}
+    rm -r conformance; old 'conformance/*'; npm run build >/dev/null
+    node dist/conformance/main.js --daemons --json >report.json || true`,
+  )
+  const { suites } = JSON.parse(readFileSync(path.join(folder, 'report.json'), 'utf8')) as { suites: SuiteResult[] }
+  return {
+    count: suites.reduce((sum, one) => sum + one.played, 0),
+    failures: suites.flatMap(({ suite, failures, skipped }) =>
+      skipped ? { name: suite, lines: [skipped] } : failures.map(one => ({ ...one, name: `${suite}: ${one.name}` })),
+    ),
+  }
+}
