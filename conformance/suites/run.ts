@@ -9,6 +9,7 @@ import { knetCaptures } from './captures/knet-suite.ts'
 import { captures } from './captures/suite.ts'
 import { runInChild } from './child-process.ts'
 import { cibSchema } from './cib-schema/suite.ts'
+import { pcsCommands } from './cib-texts/pcs-commands.ts'
 import { cibRoundTrip } from './cib-texts/round-trip-suite.ts'
 import { cibTexts } from './cib-texts/suite.ts'
 import { commandLine } from './command-line/suite.ts'
@@ -38,6 +39,7 @@ import { policy } from './policy/suite.ts'
 import { policyTables } from './policy/tables-suite.ts'
 import { incidents } from './posted/incidents-suite.ts'
 import { postedLogs } from './posted/suite.ts'
+import { previousRelease } from './previous-release/suite.ts'
 import { programs } from './programs/suite.ts'
 import { project } from './project/suite.ts'
 import { quorumCaptures } from './quorum/captures-suite.ts'
@@ -62,6 +64,7 @@ import { survival } from './survival/suite.ts'
 import { timelines } from './timelines/suite.ts'
 import { tlaReferences } from './tla/references.ts'
 import { tla } from './tla/suite.ts'
+import { toolStates } from './tool-states/suite.ts'
 import { recordTraces, traces } from './traces/suite.ts'
 import { correctRuns } from './verdicts/correct-runs.ts'
 import { faultyRuns } from './verdicts/faulty-runs.ts'
@@ -120,8 +123,11 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'verdicts-mutants': faultyRuns,
   'policy-random': policyRandom,
   'policy-tables': policyTables,
+  'tool-states': toolStates,
   'policy-scenarios': policyScenarios,
+  'previous-release': previousRelease,
   'cib-texts': cibTexts,
+  'pcs-commands': pcsCommands,
   'cib-round-trip': cibRoundTrip,
   'cib-schema': cibSchema,
   satellites: satellitesLive,
@@ -171,6 +177,7 @@ const daemons = [
   'listeners',
   'planted',
   'planted-drawn',
+  'tool-states',
 ]
 
 /** These suites need a machine image or take long, and run only when they are named. */
@@ -178,7 +185,7 @@ const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
   ...['resources-on-satellites', 'views'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
-  ...['verdicts-mutants', 'planted-drawn', 'policy-scenarios'],
+  ...['verdicts-mutants', 'planted-drawn', 'policy-scenarios', 'tool-states', 'pcs-commands', 'previous-release'],
 ]
 
 export interface Options {

@@ -326,6 +326,7 @@ import {
   outcomesOf,
   sameResource,
   withAgentResult,
+  withFailCountSet,
   withFailuresCleared,
   withOutdatedParameters,
   withPendingOperation,
@@ -432,6 +433,7 @@ import {
   type Cib,
   type Deletion,
   DeletionShape,
+  type FailCountEntry,
   type History,
   type NodeEntry,
   type OpHistoryEntry,
@@ -1317,14 +1319,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(355, alter(state.replica, { cluster }))
+  state.replica = x.wrote(357, alter(state.replica, { cluster }))
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   reportDroppedRoles(x, protocol)
-  state.ringProtocol = x.wrote(356, protocol)
+  state.ringProtocol = x.wrote(358, protocol)
 }
 
 /**
@@ -1335,15 +1337,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(357, emptySet<NodeId>())
+  state.members = x.wrote(359, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(358, installed)
-  state.members = x.wrote(359, all)
+  state.ring = x.wrote(360, installed)
+  state.members = x.wrote(361, all)
 }
 
 /**
@@ -1359,7 +1361,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(360, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(362, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1372,9 +1374,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(361, now !== state.quorate)) return x.refuse(361) // the value is unchanged
-  state.quorate = x.wrote(362, now)
-  if (x.asked(363, has(keysOf(state.reports), self))) {
+  if (!x.asked(363, now !== state.quorate)) return x.refuse(363) // the value is unchanged
+  state.quorate = x.wrote(364, now)
+  if (x.asked(365, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1384,9 +1386,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    364,
+    366,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
-  )) return x.refuse(364)
+  )) return x.refuse(366)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1394,11 +1396,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(365, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(365)
-  state.unsavedSighting = x.wrote(366, null)
-  if (x.asked(367, state.reportAwaitsSave)) {
+  if (!x.asked(367, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(367)
+  state.unsavedSighting = x.wrote(368, null)
+  if (x.asked(369, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(368, state.quorumAwaitsSave)) {
+  } else if (x.asked(370, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1406,8 +1408,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(369, !established)) {
-    state.seen = x.wrote(370, emptyMap<NodeId, number>())
+  if (x.asked(371, !established)) {
+    state.seen = x.wrote(372, emptyMap<NodeId, number>())
   }
 }
 
@@ -1418,11 +1420,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    371,
+    373,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    372,
+    374,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1430,7 +1432,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(373, true)
+  state.mayBeOutdated = x.wrote(375, true)
 }
 
 /**
@@ -1441,50 +1443,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(374, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(376, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(375, same(theirs2, state.ring))) {
+      if (x.asked(377, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(376, has(keysOf(state.reports), from2))) {
+      if (x.asked(378, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(377, has(keysOf(state.reports), from2))) {
+      if (x.asked(379, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(378, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(380, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(379, same(theirs3, state.ring))) {
+      if (x.asked(381, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(380, same(theirs4, state.ring))) {
-        if (x.asked(381, fencer === self)) {
+      if (x.asked(382, same(theirs4, state.ring))) {
+        if (x.asked(383, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1492,7 +1494,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(382, has(keysOf(state.reports), from2))) {
+      if (x.asked(384, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1520,27 +1522,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(383, done2)) {
+      if (x.asked(385, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(384, holdsUpDeadMan(x, node2))) {
+      if (x.asked(386, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(385, done3)) {
+      if (x.asked(387, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(386, !state.unfencingFailed)) {
+      if (x.asked(388, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1552,7 +1554,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(387, has(keysOf(state.reports), from2))) {
+      if (x.asked(389, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1560,15 +1562,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(388, same(theirs, state.ring))) {
+      if (x.asked(390, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(389, same(theirs2, state.ring))) {
-        if (x.asked(390, fencer === self)) {
+      if (x.asked(391, same(theirs2, state.ring))) {
+        if (x.asked(392, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1576,7 +1578,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(391, has(keysOf(state.reports), from2))) {
+      if (x.asked(393, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1588,14 +1590,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(392, same(theirs3, state.ring))) {
+      if (x.asked(394, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(393, same(theirs4, state.ring))) {
+      if (x.asked(395, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1606,7 +1608,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(394, same(theirs5, state.ring))) {
+      if (x.asked(396, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1633,14 +1635,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(395, probes)
-  state.survived = x.wrote(396, sameBoot)
+  state.inherited = x.wrote(397, probes)
+  state.survived = x.wrote(398, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(397, true)
+  state.resetUnproven = x.wrote(399, true)
   doubtOwnRoles(x)
 }
 
@@ -1652,12 +1654,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    398,
+    400,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(398)
-  state.own = x.wrote(399, afterResult(x, state.own, job, ending))
+  )) return x.refuse(400)
+  state.own = x.wrote(401, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1667,32 +1669,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(400, done2 && action !== 'on')) {
-    state.fenced = x.wrote(401, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(402, done2 && action !== 'on')) {
+    state.fenced = x.wrote(403, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(402, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(404, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(403, has(state.rebooting, node) && has(state.members, node))) return x.refuse(403)
+  if (!x.asked(405, has(state.rebooting, node) && has(state.members, node))) return x.refuse(405)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(404, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(406, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(405, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(407, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1714,7 +1716,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(406, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(408, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1723,10 +1725,17 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
         break matched
       }
     }
+    if (order.kind === 'SetFailCount') {
+      const { node: node2, entry } = order
+      if (x.asked(409, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+        setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:34:9'), entry)
+        break matched
+      }
+    }
     if (order.kind === 'ConfirmFenced') {
-      const { node: node2 } = order
-      if (x.asked(407, !has(online(x), node2))) {
-        recordFenced(x, node2)
+      const { node: node3 } = order
+      if (x.asked(410, !has(online(x), node3))) {
+        recordFenced(x, node3)
         break matched
       }
     }
@@ -1736,16 +1745,16 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
     if (order.kind === 'Fence') {
-      const { node: node3, action } = order
-      if (x.asked(408, has(keysOf(state.replica.cluster.hosts), node3))) {
-        orderFencing(x, node3, action, from2, false)
+      const { node: node4, action } = order
+      if (x.asked(411, has(keysOf(state.replica.cluster.hosts), node4))) {
+        orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
-      const { node: node4, action: action2 } = order
-      if (x.asked(409, has(keysOf(state.replica.cluster.hosts), node4))) {
-        orderFencing(x, node4, action2, from2, true)
+      const { node: node5, action: action2 } = order
+      if (x.asked(412, has(keysOf(state.replica.cluster.hosts), node5))) {
+        orderFencing(x, node5, action2, from2, true)
         break matched
       }
     }
@@ -1764,7 +1773,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(410, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(413, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1774,12 +1783,12 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   const { state } = x
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
-  state.doubtedTickets = x.wrote(411, unsure)
-  if (x.asked(412, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(414, unsure)
+  if (x.asked(415, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(413, state.phase === 'Acting')) {
+  if (x.asked(416, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1787,11 +1796,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(414, !same(written, state.attributes))) return x.refuse(414) // nothing has changed
+  if (!x.asked(417, !same(written, state.attributes))) return x.refuse(417) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(415, written)
+  state.attributes = x.wrote(418, written)
   // the first transition on this ring will use them
-  if (!x.asked(416, state.phase === 'Acting')) return x.refuse(416)
+  if (!x.asked(419, state.phase === 'Acting')) return x.refuse(419)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1830,7 +1839,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(417, true)
+  state.held = x.wrote(420, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1841,15 +1850,15 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(418, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(418)
+  if (!x.asked(421, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(421)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:86:13')
-  if (x.asked(419, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(422, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:91:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      420,
+      423,
       hostOf(
         valueAt(
           state.steps,
@@ -1862,7 +1871,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(421, true)
+  state.held = x.wrote(424, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1885,12 +1894,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(422, state.held || !same(without2, state.unheard))) return x.refuse(422)
-  if (x.asked(423, !same(without2, state.unheard))) {
+  if (!x.asked(425, state.held || !same(without2, state.unheard))) return x.refuse(425)
+  if (x.asked(426, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(424, false)
-  state.unheard = x.wrote(425, without2)
+  state.held = x.wrote(427, false)
+  state.unheard = x.wrote(428, without2)
   afterEvent(x)
 }
 
@@ -1898,7 +1907,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(426, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(426)
+  if (!x.asked(429, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(429)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1911,7 +1920,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(427, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(430, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1924,7 +1933,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(428, id === shutdownBarrierId)) return x.refuse(428) // the answer is for the runtime
+  if (!x.asked(431, id === shutdownBarrierId)) return x.refuse(431) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1932,7 +1941,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(429, state.phase === 'Acting')) {
+  if (x.asked(432, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1941,12 +1950,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(430, state.phase === 'Acting' && self === senior(x))) return x.refuse(430)
+  if (!x.asked(433, state.phase === 'Acting' && self === senior(x))) return x.refuse(433)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    431,
+    434,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1955,15 +1964,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(432, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(435, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    433,
+    436,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(433)
+  )) return x.refuse(436)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1996,23 +2005,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(434, sendsTicks(x))) return x.refuse(434) // another member keeps the time
+  if (!x.asked(437, sendsTicks(x))) return x.refuse(437) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(435, state.phase === 'Acting')) return x.refuse(435) // a new ring gets a transition anyway
+  if (!x.asked(438, state.phase === 'Acting')) return x.refuse(438) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(436, size(instances) !== 0)) return x.refuse(436) // nothing was left active
+  if (!x.asked(439, size(instances) !== 0)) return x.refuse(439) // nothing was left active
   state.roles = x.wrote(
-    437,
+    440,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2020,7 +2029,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(438, state.dissenter !== null)) {
+  if (x.asked(441, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2029,10 +2038,10 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(439, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(439)
-  state.delayedPlan = x.wrote(440, 'PatientPlan')
+  if (!x.asked(442, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(442)
+  state.delayedPlan = x.wrote(443, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(441, usesTickets || afterHalt)) {
+  if (x.asked(444, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2041,9 +2050,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(442, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(445, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(443, usesTickets)) {
+  } else if (x.asked(446, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2051,17 +2060,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(444, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(445, null)
+  if (x.asked(447, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(448, null)
   }
-  state.delayedPlan = x.wrote(446, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(449, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(447, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(450, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2079,14 +2088,14 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(448, 'HungPlan')
+  state.abandonedFor = x.wrote(451, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(449, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(452, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:102:54'))
   }
 }
@@ -2774,12 +2783,22 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
 }
 
 /** spec/cluster/controller/histories.mu */
+function setFailCount(x: ControllerWork, host: number, entry: FailCountEntry): void {
+  const { state } = x
+  setHostHistory(x, host, withFailCountSet(hostHistory(x, host), entry))
+  if (x.asked(79, host === place(x))) {
+    state.own = x.wrote(80, withFailCountSet(state.own, entry))
+  }
+  abortTransition(x, 'an operator has set a fail count')
+}
+
+/** spec/cluster/controller/histories.mu */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(79, host === place(x))) {
-    state.own = x.wrote(80, withoutHistory(state.own, name2))
+  if (x.asked(81, host === place(x))) {
+    state.own = x.wrote(82, withoutHistory(state.own, name2))
   }
 }
 
@@ -2789,12 +2808,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(81, has(nodes, self))) {
-    state.own = x.wrote(82, afterCleanup(state.own, cleanup, names))
+  if (x.asked(83, has(nodes, self))) {
+    state.own = x.wrote(84, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(83, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(85, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2808,8 +2827,8 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(84, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(85, withStoppedInDoubt(state.own, names))
+  if (!x.asked(86, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(87, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2821,7 +2840,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function execute(x: ControllerWork, job: Job, route: Route | null, action: number): void {
   const { state } = x
-  state.own = x.wrote(86, withPending(x, state.own, job, route))
+  state.own = x.wrote(88, withPending(x, state.own, job, route))
   forgetInherited(x, job)
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
@@ -2831,8 +2850,8 @@ function cancelMonitor(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   setHostHistory(x, h, withoutMonitor(hostHistory(x, h), job))
   commandSatellite(x, h, CancelJob$({ kind: 'CancelJob', job }))
-  if (!x.asked(87, h === place(x))) return // another node cancels it
-  state.own = x.wrote(88, withoutMonitor(state.own, job))
+  if (!x.asked(89, h === place(x))) return // another node cancels it
+  state.own = x.wrote(90, withoutMonitor(state.own, job))
   x.emit(CancelRecurring$({ kind: 'CancelRecurring', job }))
 }
 
@@ -2841,8 +2860,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(89, h === place(x))) {
-    state.own = x.wrote(90, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(91, h === place(x))) {
+    state.own = x.wrote(92, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
@@ -2850,8 +2869,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
 function markShutdown(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
-  if (x.asked(91, h === place(x))) {
-    state.own = x.wrote(92, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  if (x.asked(93, h === place(x))) {
+    state.own = x.wrote(94, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   }
 }
 
@@ -2861,19 +2880,19 @@ function markShutdown(x: ControllerWork, h: number): void {
  */
 function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  state.own = x.wrote(93, withOutdatedParameters(state.own, names))
+  state.own = x.wrote(95, withOutdatedParameters(state.own, names))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnSurvivor(x: ControllerWork): void {
   const { state } = x
-  state.own = x.wrote(94, asSurvivor(state.own))
+  state.own = x.wrote(96, asSurvivor(state.own))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
   const { state } = x
-  state.own = x.wrote(95, withProbeFirst(state.own, isDue))
+  state.own = x.wrote(97, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2884,7 +2903,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(96, has(keysOf(state.reports), from2))) {
+    if (x.asked(98, has(keysOf(state.reports), from2))) {
       amendHistory(x, from2, job, ending)
     }
   } else {
@@ -2900,21 +2919,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(97, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(99, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:36:53')))
     }
-    if (x.asked(98, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(100, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(99, from2 === self)) {
+      if (x.asked(101, from2 === self)) {
         outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(100, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(102, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(101, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(103, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
-    if (x.asked(102, size(mine) !== 0)) {
+    if (x.asked(104, size(mine) !== 0)) {
       arrange(x, replansAtDroppedHistory(job, hostHistory(x, h), state.ringProtocol))
     }
   }
@@ -2927,13 +2946,13 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
   state.delays = x.wrote(
-    103,
+    105,
     planned !== null
       ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
       : emptyMap<number, number>(),
   )
   state.barred = x.wrote(
-    104,
+    106,
     given(
       place(x),
       it =>
@@ -2950,10 +2969,10 @@ function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(105, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(106, requests)
-  if (x.asked(107, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(108, false)
+  if (!x.asked(107, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(108, requests)
+  if (x.asked(109, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(110, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -2995,13 +3014,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(109, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(110, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(111, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(112, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:96:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:99:30')))
-  if (x.asked(111, !alive)) {
+  if (x.asked(113, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -3011,12 +3030,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(112, alive || size(over) === 0)) {
+  if (x.asked(114, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(113, node === self)) {
+  if (x.asked(115, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -3027,7 +3046,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    114,
+    116,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:121:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -3042,7 +3061,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(115, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(117, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3051,7 +3070,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(116, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(118, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3065,41 +3084,41 @@ function reportFenced(x: ControllerWork): void {
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(117, emptySet<NodeId>())
+  state.fenced = x.wrote(119, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(118, true)
+  state.deadManFailed = x.wrote(120, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(119, true)
+  state.unfencingFailed = x.wrote(121, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(120, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(122, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(121, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(123, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(122, emptySet<string>())
+  state.doubted = x.wrote(124, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(123, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(125, union(state.doubted, known.doubted))
   }
 }
 
@@ -3107,16 +3126,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(124, plan.doubted)
-  state.exposed = x.wrote(125, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(126, routesOf(state.steps, work))
+  state.doubted = x.wrote(126, plan.doubted)
+  state.exposed = x.wrote(127, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(128, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(127, size(state.doubted) !== 0)
-  state.routes = x.wrote(128, emptyMap<number, Route>())
+  state.exposed = x.wrote(129, size(state.doubted) !== 0)
+  state.routes = x.wrote(130, emptyMap<number, Route>())
 }
 
 /**
@@ -3150,17 +3169,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(129, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(131, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    130,
+    132,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(131, !state.stale)) {
-    state.doubted = x.wrote(132, without(state.doubted, names))
+  if (x.asked(133, !state.stale)) {
+    state.doubted = x.wrote(134, without(state.doubted, names))
   }
 }
 
@@ -3170,9 +3189,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(133, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(135, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    134,
+    136,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3186,14 +3205,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      135,
+      137,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(136, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(138, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(137, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(139, put(state.vacant, ticket, result))
     }
-    if (x.asked(138, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(140, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3203,7 +3222,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    139,
+    141,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3211,7 +3230,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(140, node === self)) {
+  if (x.asked(142, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3219,7 +3238,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(141, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(143, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3245,10 +3264,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(142, !state.quorate)) {
+  if (x.asked(144, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(143, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(145, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3258,7 +3277,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:100:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:104:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       noteProbed(x, h, job)
@@ -3291,49 +3310,49 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      144,
+      146,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:132:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:136:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:133:36'),
-        'spec/cluster/controller/requests.mu:133:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:137:36'),
+        'spec/cluster/controller/requests.mu:137:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:135:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:139:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:134:9',
+          'spec/cluster/controller/requests.mu:138:9',
         ),
       })
-    } else if (x.asked(145, has(keysOf(state.reports), n))) {
+    } else if (x.asked(147, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:139:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:139:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:143:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:143:48').own,
           ),
-          'spec/cluster/controller/requests.mu:139:9',
+          'spec/cluster/controller/requests.mu:143:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(146, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(148, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:144:50')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:148:50')] as const
           ),
         ),
       ),
@@ -3353,13 +3372,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(147, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(149, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    148,
+    150,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(149, true)
+  state.held = x.wrote(151, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
@@ -3385,11 +3404,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the cluster has no satellites
-  if (!x.asked(150, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
+  if (!x.asked(152, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    151,
+    153,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
@@ -3410,10 +3429,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(152, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(153, true)
+  if (!x.asked(154, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(155, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(154, self === min(state.members, 'spec/cluster/controller/satellites.mu:61:16'))) {
+  if (x.asked(156, self === min(state.members, 'spec/cluster/controller/satellites.mu:61:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3421,7 +3440,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(155, has(state.remotes, host))) {
+  if (x.asked(157, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:66:54'),
@@ -3438,13 +3457,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(156, node === self)) {
+    if (x.asked(158, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(157, node === self)) return // another node shuts down
+    if (!x.asked(159, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
@@ -3455,8 +3474,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(158, state.exposed)) {
-    if (!x.asked(159, h === place(x))) return // another node leaves
+  if (x.asked(160, state.exposed)) {
+    if (!x.asked(161, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3467,8 +3486,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(160, h === place(x))) return // another node leaves
-  state.released = x.wrote(161, true)
+  if (!x.asked(162, h === place(x))) return // another node leaves
+  state.released = x.wrote(163, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3482,8 +3501,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:54:19').carryover
-  state.time = x.wrote(162, adopted.time)
-  state.locks = x.wrote(163, adopted.locks)
+  state.time = x.wrote(164, adopted.time)
+  state.locks = x.wrote(165, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3492,15 +3511,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(164, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(165, calendarOf(cib) !== null)
+  if (!x.asked(166, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(167, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(166, self === senior(x))) {
+  if (x.asked(168, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3512,11 +3531,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(167, now)
-  state.awaitingTime = x.wrote(168, false)
-  state.locks = x.wrote(169, datedAt(state.locks, now.utc))
+  state.time = x.wrote(169, now)
+  state.awaitingTime = x.wrote(170, false)
+  state.locks = x.wrote(171, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(170, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(172, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3525,7 +3544,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    171,
+    173,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3539,31 +3558,31 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(172, plan.locks)
-  if (x.asked(173, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(174, plan.locks)
+  if (x.asked(175, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(174, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(176, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(175, null)
+  state.nextExpiry = x.wrote(177, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(176, keepsTime(x, node))) {
+  if (x.asked(178, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
   // the result has kept its date
-  if (!x.asked(177, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  if (!x.asked(179, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:141:31'))
   state.postdated = x.wrote(
-    178,
+    180,
     put(
       state.postdated,
       node,
@@ -3588,10 +3607,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:150:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(179, corrected < date)) {
+      if (x.asked(181, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          180,
+          182,
           put(
             state.postdated,
             node,
@@ -3610,23 +3629,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(181, has(state.locks, name2))) {
-    state.locks = x.wrote(182, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(183, has(state.locks, name2))) {
+    state.locks = x.wrote(184, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(183, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(184, dropKeys(state.locks, names))
+  if (!x.asked(185, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(186, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(185, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(187, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3645,11 +3664,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(186, true)
+      state.partial = x.wrote(188, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        187,
+        189,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:24:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
@@ -3670,10 +3689,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(188, false)
+  state.partial = x.wrote(190, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(189, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(191, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3684,7 +3703,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    190,
+    192,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -3697,7 +3716,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    191,
+    193,
     put(
       state.pausedPromotions,
       name2,
@@ -3709,7 +3728,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(192, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(194, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3737,7 +3756,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
         'spec/cluster/controller/activation.mu:51:9',
       )
     : node
-  if (x.asked(193, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(195, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
@@ -3752,8 +3771,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(194, isGated)) {
-    state.memory = x.wrote(195, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(196, isGated)) {
+    state.memory = x.wrote(197, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3762,7 +3781,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(196, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(198, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3796,7 +3815,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(197, append(state.refusals, action))
+  state.refusals = x.wrote(199, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3809,23 +3828,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    198,
+    200,
     isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:101:44') : 0,
   )
-  state.refusals = x.wrote(199, List.of<RefusedAction>())
+  state.refusals = x.wrote(201, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(200, now)
+  state.memory = x.wrote(202, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    201,
+    203,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3839,20 +3858,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(202, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(204, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(203, nodes)
+  state.neverQuorate = x.wrote(205, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(204, true)
-  state.neverQuorate = x.wrote(205, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(206, true)
+  state.neverQuorate = x.wrote(207, emptySet<NodeId>())
 }
 
 /**
@@ -3862,7 +3881,7 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(206, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(208, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:122:20'),
@@ -3874,15 +3893,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(207, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(209, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    208,
+    210,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(209, target !== node)) {
-    state.roles = x.wrote(210, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(211, target !== node)) {
+    state.roles = x.wrote(212, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3892,14 +3911,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResu
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:43:13')
   // the result changes no role
   if (!x.asked(
-    211,
+    213,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:44:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    212,
+    214,
     setRecord(
       state.roles,
       node,
@@ -3918,10 +3937,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(213, history.class !== 'stonith')) {
+      if (x.asked(215, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          214,
+          216,
           setRecord(
             state.roles,
             n,
@@ -3942,25 +3961,25 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(215, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(217, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(216, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(218, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(217, true)
+  state.mayHaveForgotten = x.wrote(219, true)
 }
 
 /** spec/cluster/controller/roles.mu */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(218, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(220, state.ringProtocol >= rolesProtocol)) {
     const reported = mapValues(state.knowledge, known => known.roles)
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
@@ -3983,16 +4002,16 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(219, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(221, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(220, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(222, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    221,
+    223,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(222, false)
+    state.mayHaveForgotten = x.wrote(224, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -4001,14 +4020,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(223, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(225, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(224, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(225, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(226, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(227, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -4028,10 +4047,10 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  if (x.asked(226, state.ringProtocol >= successorsProtocol)) {
-    state.deletions = x.wrote(227, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  if (x.asked(228, state.ringProtocol >= successorsProtocol)) {
+    state.deletions = x.wrote(229, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
   }
-  state.deletions = x.wrote(228, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(230, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -4043,17 +4062,17 @@ function recordStray(x: ControllerWork, job: Job): void {
   const { state } = x
   // its deletion is on record
   if (!x.asked(
-    229,
+    231,
     state.ringProtocol >= successorsProtocol && !state.deletions.items.some(one => has(one.operations, job.name)),
   )) return
-  state.deletions = x.wrote(230, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
+  state.deletions = x.wrote(232, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(231, size(known) !== 0)) {
-    state.deletions = x.wrote(232, union(state.deletions, known))
+  if (x.asked(233, size(known) !== 0)) {
+    state.deletions = x.wrote(234, union(state.deletions, known))
   }
 }
 
@@ -4063,17 +4082,17 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(233, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(235, stillDeleted(state.deletions, state.replica.cluster.cib))
   setDeletions(x, state.ringProtocol >= deletionProtocol ? state.deletions : emptySet<Deletion>())
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(234, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(236, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    235,
+    237,
     state.ringProtocol < successorsProtocol ||
       !keepKeys(state.replica.cluster.hosts, state.members).values.some(
         h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:47:62'))
@@ -4083,7 +4102,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(236, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(238, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4094,12 +4113,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(237, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(239, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(238, isFallback)) {
+  if (x.asked(240, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4108,7 +4127,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    239,
+    241,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4121,10 +4140,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(240, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(241, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(242, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(243, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      242,
+      244,
       put(
         state.expectedDigests,
         from2,
@@ -4132,7 +4151,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(243, from2)
+    state.dissenter = x.wrote(245, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:47:7'))
@@ -4142,15 +4161,15 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(244, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(245, false)
+  if (x.asked(246, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(247, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(246, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(248, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(247, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(248, true)
+  if (x.asked(249, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(250, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4159,15 +4178,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(249, true)
+    state.planFailed = x.wrote(251, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(250, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(252, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(251, false)
-    if (x.asked(252, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(253, false)
+    if (x.asked(254, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4177,23 +4196,23 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(253, isFallback)
+  state.followsFallback = x.wrote(255, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(254, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(256, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    255,
+    257,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(256, state.phase === 'Acting')) {
+  if (x.asked(258, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4206,7 +4225,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(257, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(259, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4222,14 +4241,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(258, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(259, 'UrgentPlan')
-  state.abandonedFor = x.wrote(260, reason)
-  if (x.asked(261, !has(state.armed, urgency))) {
+  if (!x.asked(260, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(261, 'UrgentPlan')
+  state.abandonedFor = x.wrote(262, reason)
+  if (x.asked(263, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:77:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:78:5'))
-  if (x.asked(262, !has(state.armed, ticketWait))) {
+  if (x.asked(264, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4237,7 +4256,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(263, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(265, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4245,7 +4264,7 @@ function abandonUrgentPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(264, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(266, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
@@ -4260,10 +4279,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    265,
+    267,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(266, 'LostTicket')
+  state.abandonedFor = x.wrote(268, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4271,7 +4290,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    267,
+    269,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4284,10 +4303,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(268, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(269, null)
+  if (x.asked(270, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(271, null)
   }
-  if (x.asked(270, state.planFailed)) {
+  if (x.asked(272, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4301,29 +4320,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(271, true)
-  state.onlyNotified = x.wrote(272, false)
-  state.restarting = x.wrote(273, emptySet<number>())
+  state.stale = x.wrote(273, true)
+  state.onlyNotified = x.wrote(274, false)
+  state.restarting = x.wrote(275, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(274, completing)
+  state.restarting = x.wrote(276, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(275, union(state.lasting, ids))
+  state.lasting = x.wrote(277, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(276, now)
-  state.index = x.wrote(277, indexOf(state.steps))
+  state.steps = x.wrote(278, now)
+  state.index = x.wrote(279, indexOf(state.steps))
 }
 
 /**
@@ -4335,7 +4354,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    278,
+    280,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4343,10 +4362,10 @@ function afterEvent(x: ControllerWork): void {
   }
   resumePlans(x)
   reviewStanding(x)
-  if (x.asked(279, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(281, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(280, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(282, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4356,7 +4375,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(281, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(283, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
@@ -4368,34 +4387,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(282, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(284, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(283, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(284, state.stale)) {
+  if (!x.asked(285, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(286, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(285, !state.held)) return // satellites have yet to report
-  if (!x.asked(286, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(287, state.stale && !underWay(x))) {
+  if (!x.asked(287, !state.held)) return // satellites have yet to report
+  if (!x.asked(288, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(289, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(288, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(290, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(289, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(291, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:117:5')
     computeTransition(x)
   }
-  if (x.asked(290, state.stale)) {
-    state.due = x.wrote(291, emptySet<number>())
-    state.backlog = x.wrote(292, emptyMap<number, List<number>>())
+  if (x.asked(292, state.stale)) {
+    state.due = x.wrote(293, emptySet<number>())
+    state.backlog = x.wrote(294, emptyMap<number, List<number>>())
   }
-  if (!x.asked(293, !state.stale)) return // actions are in flight
+  if (!x.asked(295, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(294, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(296, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:125:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4403,9 +4422,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(295, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(297, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(296, size(absent) >= size(state.members))) {
+    if (x.asked(298, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4433,9 +4452,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(297, emptySet<number>())
+  state.due = x.wrote(299, emptySet<number>())
   if (x.asked(
-    298,
+    300,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4453,8 +4472,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:160:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(299, isFull(x, h))) {
-        state.backlog = x.wrote(300, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(301, isFull(x, h))) {
+        state.backlog = x.wrote(302, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4470,10 +4489,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:169:54'))
-  for (let turn = 0; x.asked(301, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(303, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:169:5')
     if (x.asked(
-      302,
+      304,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:10')) &&
         !valueAt(
           state.steps,
@@ -4486,7 +4505,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    303,
+    305,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4498,21 +4517,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      304,
+      306,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(305, false)
+      state.onlyNotified = x.wrote(307, false)
     }
-    state.due = x.wrote(306, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(308, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      307,
+      309,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:39')),
     )
-    state.steps = x.wrote(308, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(310, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4521,7 +4540,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(309, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(311, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:198:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4556,12 +4575,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(310, planned === null)) {
+  if (x.asked(312, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(311, planned !== null)) return // a member cannot plan
+  if (!x.asked(313, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(312, planned.begins)) {
+    if (x.asked(314, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4581,14 +4600,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(313, emptySet<number>())
-  state.stale = x.wrote(314, false)
-  state.restarting = x.wrote(315, emptySet<number>())
+  state.lasting = x.wrote(315, emptySet<number>())
+  state.stale = x.wrote(316, false)
+  state.restarting = x.wrote(317, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(316, planned)
-  state.index = x.wrote(317, indexOf(state.steps))
-  state.due = x.wrote(318, keysOf(state.steps))
-  state.backlog = x.wrote(319, emptyMap<number, List<number>>())
+  state.steps = x.wrote(318, planned)
+  state.index = x.wrote(319, indexOf(state.steps))
+  state.due = x.wrote(320, keysOf(state.steps))
+  state.backlog = x.wrote(321, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4597,14 +4616,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(320, unabortable(state.steps, work))
+  state.lasting = x.wrote(322, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(321, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(323, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(322, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(324, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4623,24 +4642,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(323, admitted)) return // the gate has refused it
+  if (!x.asked(325, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
-  if (x.asked(324, job.task === taskStart)) {
+  if (x.asked(326, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(325, has(state.remotes, h))) {
+  if (x.asked(327, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(326, route !== null)) {
+  if (x.asked(328, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(327, h === place(x))) {
+  if (x.asked(329, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4661,19 +4680,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:308:59'))
         : false,
   )
-  if (x.asked(328, hostOf(step) === null || unreachable)) {
+  if (x.asked(330, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(329, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(331, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      330,
+      332,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:315:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(331, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(333, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4693,9 +4712,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(332, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(334, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(333, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(335, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4716,12 +4735,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(334, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(336, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(335, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(337, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4737,34 +4756,34 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
 /** spec/cluster/older-protocols/status-reports.mu */
 function sendSeparateMessages(x: ControllerWork, mine: MemberStatus, known: Knowledge): void {
   const { state } = x
-  if (x.asked(336, size(known.doubted) !== 0)) {
+  if (x.asked(338, size(known.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: known.doubted }),
     }))
   }
-  if (x.asked(337, !same(known.carryover, noKnowledge.carryover))) {
+  if (x.asked(339, !same(known.carryover, noKnowledge.carryover))) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CarriedOver$({ kind: 'CarriedOver', ring: state.ring, carryover: known.carryover }),
     }))
   }
-  if (x.asked(338, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
+  if (x.asked(340, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
   }
-  if (x.asked(339, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(341, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: RolesKnown$({ kind: 'RolesKnown', ring: state.ring, report: known.roles }),
     }))
   }
-  if (x.asked(340, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
+  if (x.asked(342, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: known.deletions }),
     }))
   }
-  if (x.asked(341, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(343, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
   x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
@@ -4776,42 +4795,42 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(342, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(344, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, separateKnowledge(x, from2))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(343, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(344, union(state.doubts, resources))
+      if (x.asked(345, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(346, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs3, carryover } = msg
-      if (x.asked(345, same(theirs3, state.ring))) {
-        state.carried = x.wrote(346, put(state.carried, from2, carryover))
+      if (x.asked(347, same(theirs3, state.ring))) {
+        state.carried = x.wrote(348, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs4 } = msg
-      if (x.asked(347, same(theirs4, state.ring))) {
+      if (x.asked(349, same(theirs4, state.ring))) {
         setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs5, report: report2 } = msg
-      if (x.asked(348, same(theirs5, state.ring))) {
-        state.roleReports = x.wrote(349, put(state.roleReports, from2, report2))
+      if (x.asked(350, same(theirs5, state.ring))) {
+        state.roleReports = x.wrote(351, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs6, deletions: known } = msg
-      if (x.asked(350, same(theirs6, state.ring))) {
+      if (x.asked(352, same(theirs6, state.ring))) {
         addDeletions(x, known)
         break matched
       }
@@ -4826,9 +4845,9 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
 /** spec/cluster/older-protocols/status-reports.mu */
 function forgetSeparateMessages(x: ControllerWork): void {
   const { state } = x
-  state.doubts = x.wrote(351, emptySet<string>())
-  state.carried = x.wrote(352, emptyMap<NodeId, Carryover>())
-  state.roleReports = x.wrote(353, emptyMap<NodeId, RoleReport>())
+  state.doubts = x.wrote(353, emptySet<string>())
+  state.carried = x.wrote(354, emptyMap<NodeId, Carryover>())
+  state.roleReports = x.wrote(355, emptyMap<NodeId, RoleReport>())
 }
 
 /**
@@ -4838,7 +4857,7 @@ function forgetSeparateMessages(x: ControllerWork): void {
 function reportDroppedRoles(x: ControllerWork, protocol: number): void {
   const { state } = x
   // no record ceases to count
-  if (!x.asked(354, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
+  if (!x.asked(356, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
   for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
     x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
   }
@@ -5036,8 +5055,8 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:114:24'),
-    'spec/cluster/controller/requests.mu:114:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:118:24'),
+    'spec/cluster/controller/requests.mu:118:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -5410,379 +5429,382 @@ const sites: readonly Site[] = [
   /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 5, text: 'survived := false', field: 'survived' },
   /* 75 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 49, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
   /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 51, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 50, column: 8, text: 'Some(host) == place()' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 50, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 51, column: 8, text: 'Some(host) == place()' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 51, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
   /* 79 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 62, column: 8, text: 'self in nodes' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 73, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 74, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 82, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 90, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 91, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 97, column: 8, text: 'Some(h) == place()' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 101, column: 8, text: 'Some(h) == place()' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 101, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 105, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 106, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 14, text: 'from == self' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 101 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine != {}' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 95, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 100, column: 8, text: 'not alive' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 106, column: 8, text: 'alive or over == {}' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 113, column: 8, text: 'node == self' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 121, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 148, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 92, column: 8, text: 'not quorate' },
-  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 132, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 138, column: 17, text: 'n in keys(reports)' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 143, column: 8, text: 'given.hosts != before.hosts' },
-  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 8, text: 'self == min(members)' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'host in remotes' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 65, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 66, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 71, column: 8, text: 'self == senior()' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 97, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 112, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 123, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 126, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 138, column: 8, text: 'keepsTime(node)' },
-  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 139, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 142, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 153, column: 12, text: 'corrected < date' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 155, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 165, column: 8, text: 'name in locks' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 165, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 168, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 169, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 175, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 34, text: 'partial := true', field: 'partial' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 24, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 33, column: 5, text: 'partial := false', field: 'partial' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 35, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 54, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 66, column: 8, text: 'isGated' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 81, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 93, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 102, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 41, text: 'memory := now', field: 'memory' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 109, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 115, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 116, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 121, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 8, text: 'ringProtocol >= successorsProtocol' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 22, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 28, column: 10, text: 'ringProtocol >= successorsProtocol and no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 34, column: 8, text: 'known != {}' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 34, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 44, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 10, text: 'ringProtocol < successorsProtocol or no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 51, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
-  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 258 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
-  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 289 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 294 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
-  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 301 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 309 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
-  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
-  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 335 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 336 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
-  /* 337 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
-  /* 338 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
-  /* 339 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
-  /* 341 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
-  /* 342 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
-  /* 343 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
-  /* 344 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 345 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 347 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
-  /* 348 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
-  /* 349 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 350 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 352 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 354 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
-  /* 355 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
-  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 363 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
-  /* 364 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 365 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 367 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 368 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 371 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 374 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
-  /* 375 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
-  /* 376 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
-  /* 377 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
-  /* 378 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
-  /* 379 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
-  /* 380 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
-  /* 381 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
-  /* 382 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
-  /* 383 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
-  /* 384 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 385 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
-  /* 386 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
-  /* 387 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
-  /* 388 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
-  /* 389 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
-  /* 390 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
-  /* 391 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
-  /* 392 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
-  /* 393 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
-  /* 394 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
-  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 27, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 29, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 406 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 407 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 33, text: 'node not in online()' },
-  /* 408 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 35, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 409 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 42, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 60, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'phase == Acting' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 69, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 415 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 71, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
-  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 428 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 430 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 434 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 435 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 436 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 438 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
-  /* 439 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
-  /* 442 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
-  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
-  /* 445 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 446 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 447 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 448 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 449 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withFailCountSet(own, entry)', field: 'own' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 61, column: 8, text: 'Some(host) == place()' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 61, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 68, column: 8, text: 'self in nodes' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 68, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 71, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 86 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 79, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 80, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 88, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 89 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 96, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 103, column: 8, text: 'Some(h) == place()' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 103, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 107, column: 8, text: 'Some(h) == place()' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 111, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 14, text: 'from == self' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine != {}' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 95, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 100, column: 8, text: 'not alive' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 106, column: 8, text: 'alive or over == {}' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 113, column: 8, text: 'node == self' },
+  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 121, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 148, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 96, column: 8, text: 'not quorate' },
+  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 142, column: 17, text: 'n in keys(reports)' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 147, column: 8, text: 'given.hosts != before.hosts' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 8, text: 'self == min(members)' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'host in remotes' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 65, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 66, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 71, column: 8, text: 'self == senior()' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 97, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 112, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 123, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 126, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 138, column: 8, text: 'keepsTime(node)' },
+  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 139, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 142, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 153, column: 12, text: 'corrected < date' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 155, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 165, column: 8, text: 'name in locks' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 165, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 168, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 169, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 175, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 34, text: 'partial := true', field: 'partial' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 24, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 33, column: 5, text: 'partial := false', field: 'partial' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 35, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 54, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 66, column: 8, text: 'isGated' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 198 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 81, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 93, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 102, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 41, text: 'memory := now', field: 'memory' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 109, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 115, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 116, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 121, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 8, text: 'ringProtocol >= successorsProtocol' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 22, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 28, column: 10, text: 'ringProtocol >= successorsProtocol and no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 34, column: 8, text: 'known != {}' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 34, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 44, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 10, text: 'ringProtocol < successorsProtocol or no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 51, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 239 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
+  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
+  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
+  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
+  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 291 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
+  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 296 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
+  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 301 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 303 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 311 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
+  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
+  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
+  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
+  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 337 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 338 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
+  /* 339 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
+  /* 341 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
+  /* 342 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
+  /* 343 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
+  /* 344 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
+  /* 345 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 347 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 349 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
+  /* 350 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 352 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 354 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 355 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 356 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
+  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 363 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
+  /* 366 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 367 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 370 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 376 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
+  /* 377 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
+  /* 378 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
+  /* 379 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
+  /* 380 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
+  /* 381 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
+  /* 382 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
+  /* 383 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
+  /* 384 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
+  /* 385 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
+  /* 386 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 387 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
+  /* 388 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
+  /* 389 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
+  /* 390 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
+  /* 391 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
+  /* 392 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
+  /* 393 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
+  /* 394 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
+  /* 395 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
+  /* 396 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 408 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 409 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 410 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 37, column: 33, text: 'node not in online()' },
+  /* 411 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 412 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 40, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 46, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 64, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 69, column: 8, text: 'phase == Acting' },
+  /* 417 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 73, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 75, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 76, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
+  /* 427 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 436 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 437 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 438 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 439 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
+  /* 442 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 443 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
+  /* 445 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
+  /* 447 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
+  /* 448 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 449 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 450 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 451 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 452 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {

@@ -50,6 +50,8 @@ import {
   CibShape,
   type Deletion,
   DeletionShape,
+  type FailCountEntry,
+  FailCountEntryShape,
   type ParameterChange,
   ParameterChangeShape,
 } from '../policy/cib.ts'
@@ -195,6 +197,7 @@ export type ClusterRequest =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
   | Rec & { readonly kind: 'ConfirmRole'; readonly confirmation: RoleConfirmation }
+  | Rec & { readonly kind: 'SetFailCount'; readonly node: NodeId; readonly entry: FailCountEntry }
 
 /**
  * A `Slow` disk needs seconds for a save. A `Full` one saves in a reserve, which a large change may not fit. A `Failing` one takes no writes.
@@ -773,6 +776,10 @@ export const ClusterRequestShape: EnumShape = {
     { name: 'Retire', source: 'RequestShutdown', fields: [] },
     { name: 'Barrier', fields: [] },
     { name: 'ConfirmRole', fields: [{ name: 'confirmation', shape: RoleConfirmationShape }] },
+    {
+      name: 'SetFailCount',
+      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'entry', shape: FailCountEntryShape }],
+    },
   ],
 }
 
@@ -1525,7 +1532,7 @@ export function reportIn(msg: ControllerMessage): RingReport | null {
 
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '441:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '443:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1565,8 +1572,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '461:44'), valueAt(written, n, '461:64')),
-          '461:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '463:44'), valueAt(written, n, '463:64')),
+          '463:5',
         ),
       }),
     })

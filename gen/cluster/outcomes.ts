@@ -16,10 +16,11 @@ import {
   size,
   sortBy,
   take,
+  toSet,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, compare, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedSet, compare, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { interruptsMonitors } from '../cluster/agent-order.ts'
 import { isAction, isActionEntry, isFailure, isMonitorEntry, mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
@@ -648,6 +649,19 @@ export function withFailuresCleared(own: NodeHistory, name2: string): NodeHistor
   })
 }
 
+/** An existing count keeps the time and the reason of its last failure. */
+export function withFailCountSet(own: NodeHistory, entry: FailCountEntry): NodeHistory {
+  const same2 = new List<FailCountEntry>(
+    own.failures.items.filter(f => same(alter(f, { count: entry.count, last: null, reason: '' }), entry)),
+  )
+  const now = entry.count === 0
+    ? List.of<FailCountEntry>()
+    : List.of<FailCountEntry>(alter(first(same2) ?? entry, { count: entry.count }))
+  return alter(own, {
+    failures: concat(new List<FailCountEntry>(own.failures.items.filter(f2 => !has(toSet(same2), f2))), now),
+  })
+}
+
 /**
  * A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
  */
@@ -729,16 +743,16 @@ export function withoutMonitor(own: NodeHistory, job: Job): NodeHistory {
       max(
         concat(
           List.of<number>(0),
-          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '411:79')))),
+          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '417:79')))),
         ),
-        '411:24',
+        '417:24',
       ),
     ).items.filter(o => isOfMonitor(o, job)),
   )
   const recovered = size(current) > 1 &&
-    itemAt(current, 0, '415:27').latest &&
-    itemAt(current, 1, '415:56').status === statusDone &&
-    !showsFailure(itemAt(current, 1, '415:109'))
+    itemAt(current, 0, '421:27').latest &&
+    itemAt(current, 1, '421:56').status === statusDone &&
+    !showsFailure(itemAt(current, 1, '421:109'))
   const kept = new List<OpHistoryEntry>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,

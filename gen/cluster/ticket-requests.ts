@@ -25,9 +25,15 @@ export type TicketSituation = Rec & {
 
 /**
  * What an operator can do to a ticket without a member. A clean revocation is `PrepareRevocation`, and `RevokeByHand`
- * once the resources have stopped.
+ * once the resources have stopped. `GrantOnStandby` is the grant of a ticket that was put on standby beforehand.
  */
-export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'ActivateByHand' | 'PrepareRevocation'
+export type HandAction =
+  | 'GrantByHand'
+  | 'RevokeByHand'
+  | 'StandbyByHand'
+  | 'ActivateByHand'
+  | 'PrepareRevocation'
+  | 'GrantOnStandby'
 
 /** `OlderRing`: a node of an earlier release may host a member of which the others know nothing. */
 export type HandDecision =
@@ -59,6 +65,7 @@ export const HandActionShape: EnumShape = {
     { name: 'StandbyByHand', fields: [] },
     { name: 'ActivateByHand', fields: [] },
     { name: 'PrepareRevocation', fields: [] },
+    { name: 'GrantOnStandby', fields: [] },
   ],
 }
 
@@ -183,12 +190,20 @@ export function decideByHand(
     }
   }
   if (grant === null) {
+    if (action === 'GrantOnStandby') {
+      return OrderByHand$({
+        kind: 'OrderByHand',
+        order: SetTicket$({ kind: 'SetTicket', ticket, granted: true, standby: true }),
+      })
+    }
+  }
+  if (grant === null) {
     if (action === 'StandbyByHand') {
       return NotGrantedHere$({ kind: 'NotGrantedHere' })
     }
   }
   if (grant !== null) {
-    if (action === 'GrantByHand') {
+    if (action === 'GrantByHand' || action === 'GrantOnStandby') {
       return OrderByHand$({ kind: 'OrderByHand', order: Barrier$({ kind: 'Barrier' }) })
     }
   }

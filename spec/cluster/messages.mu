@@ -4,7 +4,7 @@
 /// Those from `FirstCib` onwards connect the machines of one node. `cluster/controller` describes a normal run.
 
 use totem/types: Ring
-use policy/cib: Cib, Deletion, ParameterChange
+use policy/cib: FailCountEntry, Cib, Deletion, ParameterChange
 use policy/dates: LocalTime
 use policy/scheduler: Transition
 use policy/unpack/nodes: isSatellite
@@ -150,6 +150,8 @@ type ClusterRequest as "Order" =
   | Barrier
   // Lowers the role that the gate remembers (see `cluster/gate/confirmation`).
   | ConfirmRole(confirmation: RoleConfirmation)
+  // Replaces the fail count of one operation, and leaves the history as it is. The count 0 deletes it.
+  | SetFailCount(node: Node, entry: FailCountEntry)
 
 /// Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
 fn isPerishable(order: ClusterRequest): bool =

@@ -353,6 +353,12 @@ fn withFailuresCleared(own: NodeHistory, name: text): NodeHistory =
     failures: [f for f in own.failures where f.name != name],
     histories: [if h.name == name then withoutFailures(h) else h for h in own.histories]
   }
+/// An existing count keeps the time and the reason of its last failure.
+fn withFailCountSet(own: NodeHistory, entry: FailCountEntry): NodeHistory {
+  let same = [f for f in own.failures where f with { count: entry.count, last: None, reason: "" } == entry]
+  let now = if entry.count == 0 then [] else [(first(same) ?? entry) with { count: entry.count }]
+  return own with { failures: [f for f in own.failures where f not in toSet(same)] + now }
+}
 /// A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
 fn withoutFailures(h: History): History =
   h with {

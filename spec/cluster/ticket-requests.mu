@@ -30,8 +30,8 @@ fn answersStopped(order: ClusterRequest, vacant: bool?): bool? =
   if entryAfter(order) == Some(false) then None else Some(vacant ?? false)
 
 /// What an operator can do to a ticket without a member. A clean revocation is `PrepareRevocation`, and `RevokeByHand`
-/// once the resources have stopped.
-type HandAction = GrantByHand | RevokeByHand | StandbyByHand | ActivateByHand | PrepareRevocation
+/// once the resources have stopped. `GrantOnStandby` is the grant of a ticket that was put on standby beforehand.
+type HandAction = GrantByHand | RevokeByHand | StandbyByHand | ActivateByHand | PrepareRevocation | GrantOnStandby
 /// `OlderRing`: a node of an earlier release may host a member of which the others know nothing.
 type HandDecision = OrderByHand(order: ClusterRequest) | ManagedByMember | OlderRing | NotGrantedHere
 
@@ -46,9 +46,10 @@ fn decideByHand(ticket: text, action: HandAction, grant: Grant?, isManaged: bool
   if action == PrepareRevocation { return OrderByHand(SetTicketStandby(ticket, true)) }
   return match grant {
     None where action == GrantByHand => OrderByHand(SetTicket(ticket, true, false))
+    None where action == GrantOnStandby => OrderByHand(SetTicket(ticket, true, true))
     None where action == StandbyByHand => NotGrantedHere
     // A repeated grant leaves a standby as it is.
-    Some(_) where action == GrantByHand => OrderByHand(Barrier)
+    Some(_) where action == GrantByHand or action == GrantOnStandby => OrderByHand(Barrier)
     _ => OrderByHand(SetTicketStandby(ticket, action == StandbyByHand))
   }
 }

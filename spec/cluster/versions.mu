@@ -64,6 +64,8 @@ const openProbesProtocol: int = 11
 /// From this version on, the scheduler has the corrections that `formerPlans` of policy/state switches off, and the probe of a clone
 /// that has all its promoted instances causes no further plan.
 const correctedPlansProtocol: int = 11
+/// From this version on, an operator can set a fail count.
+const failCountProtocol: int = 11
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

@@ -120,15 +120,6 @@ test('a start despite on-fail=stop is accepted only after a fencing that has lef
   expect(accepts('restart', ['Fence (reboot) op2'], [])).toBeUndefined()
 })
 
-test('a move ends a play only while another member of its group has a preference', () => {
-  const resources = ['<group id="g1"><primitive id="p1"/><primitive id="p2"/></group>', '<primitive id="p3"/>']
-  const move = id => command('move', id, '-N', 'op1')
-  const ends = (...steps) => endsBefore(move('p1'), played(resources, ...steps), observation())
-  expect(ends(move('p2'))).toBe(true)
-  expect(ends(move('p2'), command('clear', 'p2'))).toBe(false)
-  expect(ends(move('p1'), move('p3'))).toBe(false)
-})
-
 test('a new parameter ends a play only for a clone with a stopped, failed instance and a node in maintenance', () => {
   const primitive = '<primitive id="p1"/>'
   const clone = `<clone id="c1">${primitive}</clone>`

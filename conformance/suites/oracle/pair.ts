@@ -1,3 +1,4 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Exit } from '../../lab/command.ts'
 import { compare, type Mismatch, type Observation } from './compare.ts'
@@ -50,6 +51,7 @@ export class Pair {
       if ((latest && endsBefore(step, before, latest)) || !proceed()) break
       if (step.do === 'tamper' && step.change === 'start' && !isCloned(step.resource, scenario))
         ours.expectSecondInstance()
+      const inputs = await Promise.all([ours.cib(), theirs.cib()])
       await Promise.all([ours.perform(step), theirs.perform(step)])
       const seen = await observe(quietMs)
       latest = seen[1]
@@ -58,6 +60,7 @@ export class Pair {
       const mismatch = compare(...seen) && compare(...(settled ? await observe(patienceMs) : seen))
       const played = { ...scenario, steps: scenario.steps.slice(0, at) }
       if (mismatch) found.push({ ...mismatch, kind: `${step.kind}: ${mismatch.aspect}`, scenario: played })
+      if (mismatch) this.#keep(played, [...inputs, await ours.cib(), await theirs.cib()])
       if (!settled || mismatch?.converged === false) break
     }
     return found
@@ -67,6 +70,14 @@ export class Pair {
     const failures = (await Promise.all(this.#sides?.map(side => side.close()) ?? [])).flat()
     if (failures.length > 0) this.rejections.push(failures.join('\n'))
     this.#sides = undefined
+  }
+
+  /** Saves the CIBs of both stacks around the last step, since a difference that depends on timing may not come again. */
+  #keep({ seed, steps }: Scenario, cibs: readonly string[]): void {
+    const folder = path.join(path.dirname(this.#folder), 'inputs', `${seed}-step-${steps.length}`)
+    mkdirSync(folder, { recursive: true })
+    for (const [i, name] of ['muster-before', 'pacemaker-before', 'muster-after', 'pacemaker-after'].entries())
+      writeFileSync(path.join(folder, `${name}.xml`), cibs[i] ?? '')
   }
 
   /** Reuses the running clusters, unless one of them cannot be emptied. */

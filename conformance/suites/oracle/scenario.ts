@@ -79,7 +79,7 @@ export function parameterChangedBy(step: Step): string | undefined {
 }
 
 /** The XML of the outermost resource that has this id or contains it. */
-export function treeOf(id: string | undefined, { resources }: Scenario): string | undefined {
+function treeOf(id: string | undefined, { resources }: Scenario): string | undefined {
   return resources.find(xml => xml.includes(` id="${id}"`))
 }
 

@@ -115,6 +115,11 @@ export class Side {
     return { exit: this.#exit, report, off, actions, placement, failCounts, decisions: [...this.#decisions] }
   }
 
+  /** The CIB with its status, which is the scheduler's input. */
+  async cib(): Promise<string> {
+    return (await this.#tool(['cibadmin', '-Q'])).output
+  }
+
   /** Tells that a resource is about to be started by hand, although it may run only once. */
   expectSecondInstance(): void {
     this.#startedByHandAt = Math.min(this.#startedByHandAt, Date.now())

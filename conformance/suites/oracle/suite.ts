@@ -73,8 +73,11 @@ export async function oracle(): Promise<SuiteResult> {
     errors.push(...pair.rejections)
   })
   const result = resultOf(tally, settings, errors, await devices)
-  if (result.failures.length > 0 || process.env.MUSTER_KEEP)
-    return { ...result, told: [...(result.told ?? []), `journals, agent calls and logs are in ${folder}`] }
+  if (result.failures.length > 0 || tally.unrepeated.length > 0 || process.env.MUSTER_KEEP)
+    return {
+      ...result,
+      told: [...(result.told ?? []), `the CIBs of each difference, journals, agent calls and logs are in ${folder}`],
+    }
   rmSync(folder, { recursive: true })
   return result
 }

@@ -1,14 +1,15 @@
 /// Changes the nodes' resource histories. Each change applies to the replica, to the satellite that it concerns, and to `own` if it
 /// concerns this node.
 
+use policy/cib: FailCountEntry
 use policy/values: boolValue
 use cluster/agent-order: interruptsMonitors
 use cluster/cleanup: CleanupRequest, afterCleanup, resourcesOf, withStoppedInDoubt
 use cluster/messages: Announce, CancelRecurring, Execute, Finished, booleanValue
 use cluster/migration: Route, withMigrationRoute
 use cluster/outcomes: AgentResult, Job, NodeHistory, emptyHistory, isNewFailure, mustRecord, sameResource,
-  withAgentResult, withFailuresCleared, withOutdatedParameters, withPendingOperation, withTransientValue,
-  withUnfencedMark, withoutHistory, withoutMonitor
+  withAgentResult, withFailCountSet, withFailuresCleared, withOutdatedParameters, withPendingOperation,
+  withTransientValue, withUnfencedMark, withoutHistory, withoutMonitor
 use cluster/rejoining: asSurvivor, withProbeFirst, withoutProbeFirst
 
 part of Controller {
@@ -48,6 +49,11 @@ part of Controller {
     setHostHistory(host, withFailuresCleared(hostHistory(host), name))
     commandSatellite(host, ResetFailCounts(name))
     if Some(host) == place() { own := withFailuresCleared(own, name) }
+  }
+  routine setFailCount(host: int, entry: FailCountEntry) {
+    setHostHistory(host, withFailCountSet(hostHistory(host), entry))
+    if Some(host) == place() { own := withFailCountSet(own, entry) }
+    abortTransition("an operator has set a fail count")
   }
   routine deleteHistory(host: int, name: text) {
     setHostHistory(host, withoutHistory(hostHistory(host), name))

@@ -30,6 +30,10 @@ part of Controller {
         resource,
         replica.cluster.hosts[node]
       )
+      SetFailCount(node, entry) where node in keys(replica.cluster.hosts & members) => setFailCount(
+        replica.cluster.hosts[node],
+        entry
+      )
       ConfirmFenced(node) where node not in online() => recordFenced(node)
       ConfirmRole(confirmation) => confirmRole(confirmation, from)
       Fence(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from, false)

@@ -23,3 +23,13 @@ export function propertiesIn(root: Element | undefined): Record<string, string> 
   )
   return Object.fromEntries(pairs.map(({ attributes: { name = '', value = '' } }) => [name, value]))
 }
+
+/** The property that remembers the standby of a ticket while it is not granted, as `crm_ticket` does. */
+export function standbyProperty(ticket: string): string {
+  return `standby-of-${ticket}`
+}
+
+/** The tickets that have this property. */
+export function ticketsOnStandby(root: Element): readonly string[] {
+  return Object.keys(propertiesIn(root)).flatMap(name => /^standby-of-(.+)$/.exec(name)?.[1] ?? [])
+}

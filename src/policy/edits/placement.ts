@@ -15,6 +15,8 @@ export interface Placement {
   readonly promoted?: boolean | undefined
   /** The end of a move or ban, in seconds since 1970. */
   readonly until?: number | undefined
+  /** As with `crm_resource`, the moves and bans of other members of a group stay, and so does a preference that a ban makes void. */
+  readonly alone?: boolean | undefined
 }
 
 /** As `crm_resource --move`: prefers the node, or without one bans the resource from where it is. */
@@ -27,7 +29,7 @@ export function moved(root: Element, placement: Placement): Element {
   if (placement.node === undefined) return banned(root, placement)
   const node = unameOf(nodeIn(root, placement.node))
   // The preference from an earlier move of the group, or of another member, would tie with this one.
-  const family = familyOf(root, resource)
+  const family = placement.alone ? [resource] : familyOf(root, resource)
   const free = withoutConstraints(
     root,
     one =>
@@ -51,6 +53,7 @@ export function banned(root: Element, placement: Placement): Element {
   const replaced = isWhole && placement.promoted ? undefined : old
   // A preference for this node would be void for good, and status would show both.
   const isVoid = (one: Element) =>
+    !placement.alone &&
     !placement.promoted &&
     placement.until === undefined &&
     idOf(one) === `cli-prefer-${resource}` &&
@@ -62,7 +65,7 @@ export function banned(root: Element, placement: Placement): Element {
 /** As `crm_resource --clear`, but also for the members of a group. */
 export function cleared(root: Element, placement: Placement): Element {
   const [resource] = lineageOf(root, constrained(root, placement))
-  const ids = [resource, ...membersOf(resource)].map(idOf)
+  const ids = [resource, ...(placement.alone && !isClone(resource) ? [] : membersOf(resource))].map(idOf)
   const node = placement.node === undefined ? undefined : unameOf(nodeIn(root, placement.node))
   return withoutConstraints(
     root,

@@ -4,8 +4,9 @@ import { withNodeUtilization } from '../../policy/edits/values.ts'
 import { matchPattern } from '../../policy/patterns.ts'
 import { asChange } from '../resources/operator/edits.ts'
 import { exit, ToolError } from './exit.ts'
+import { failurePairs, isAboutFailures, setFailure } from './fail-counts.ts'
 import type { Parsed } from './options.ts'
-import { defineTool, findNode, type LiveCluster, lastOf, literal, type Tool } from './tool.ts'
+import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
 import { type Formatted, outputAs } from './xml-result.ts'
 
 const options = {
@@ -41,13 +42,17 @@ export const attrdUpdater: Tool = defineTool(options, async (call, target) => {
   const cluster = target.cluster()
   const named = flags.node ?? cluster.self.name
   const node = findNode(target.configuration(), named)?.attributes.uname ?? named
-  if (command === 'query') return query(cluster, node, flags)
+  if (command === 'query') return query(target, node, flags)
   const setsDelay = command === 'both' || command === 'delayOnly'
   const delay = flags.delay ? readMs(flags.delay) : undefined
   if (delay === null || (setsDelay && delay === undefined))
     throw new ToolError(exit.usage, '--delay needs a duration, such as 5s')
   const value = command === 'delayOnly' ? undefined : command === 'delete' ? null : literal(flags[command] ?? '')
-  for (const name of namesFor(cluster, flags)) {
+  for (const name of namesFor(target, node, flags)) {
+    if (isAboutFailures(name) && value !== undefined) {
+      await setFailure(node, name, value, target)
+      continue
+    }
     // The scheduler takes capacities only from the configuration. The private attribute answers queries.
     if ('utilization' in flags && value !== undefined)
       await cluster.edit({
@@ -70,18 +75,25 @@ export const attrdUpdater: Tool = defineTool(options, async (call, target) => {
   return ''
 })
 
-function namesFor(cluster: LiveCluster, { name, pattern = '' }: Flags): readonly string[] {
+function namesFor(target: Target, node: string, { name, pattern = '' }: Flags): readonly string[] {
   if (name) return [name]
-  const all = [...new Set(cluster.attributes().map(one => one.name))].filter(one => !/^#(?!health)/.test(one))
+  const known = [...target.cluster().attributes(), ...failurePairs(node, target)]
+  const all = [...new Set(known.map(one => one.name ?? ''))].filter(one => !/^#(?!health)/.test(one))
   // A leading exclamation mark inverts only the patterns of constraints.
   const matches = matchPattern(pattern.replace(/^!/, '[!]'), all)
   return all.filter((_, at) => matches[at])
 }
 
-function query(cluster: LiveCluster, node: string, flags: Flags): Formatted {
+function query(target: Target, node: string, flags: Flags): Formatted {
   const { name } = flags
   if (!name) throw new ToolError(exit.usage, '--pattern goes only with an update or a deletion')
-  const known = cluster.attributes().filter(one => one.name === name)
+  const { nodes, attributes } = target.cluster()
+  const all = isAboutFailures(name)
+    ? nodes.flatMap(one =>
+        failurePairs(one.name, target).map(pair => ({ name: pair.name, value: pair.value, node: one.name })),
+      )
+    : attributes()
+  const known = all.filter(one => one.name === name)
   if (known.length === 0) throw new ToolError(exit.badConfiguration, `attribute ${name} does not exist`)
   const shown = 'all' in flags ? known : [{ node, value: known.find(one => one.node === node)?.value }]
   return {

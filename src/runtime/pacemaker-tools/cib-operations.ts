@@ -1,7 +1,7 @@
 // The commands of cibadmin, as pure functions from an exported CIB to the changed CIB.
 
 import { applyPatchset } from '../../formats/cib/patchset.ts'
-import { isElement, updating } from '../../formats/cib/verbatim.ts'
+import { element, isElement, updating } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { exit, ToolError } from './exit.ts'
 import { select } from './xpath.ts'
@@ -15,9 +15,9 @@ export interface Selection {
 /** A whole CIB must not be older than the current one. With a scope, only that section of the input is used. */
 export function replaced(root: Element, given: Element, selection: Selection): Element {
   const { scope, xpath } = selection
-  if (xpath !== undefined) return substituted(root, found(root, given, selection), given)
+  if (xpath !== undefined) return substituted(root, [found(root, given, selection)], given)
   if (given.name !== 'cib' && scope.endsWith(`/${given.name}`)) return withSection(root, scope, () => given)
-  if (given.name !== 'cib') return substituted(root, found(root, given, selection), given)
+  if (given.name !== 'cib') return substituted(root, [found(root, given, selection)], given)
   if (scope === '/cib') return notOlder(given, root)
   const [section] = select(given, scope)
   if (!section) throw new ToolError(exit.noSuchObject, `the input has no ${scope}`)
@@ -49,7 +49,7 @@ export function modified(root: Element, given: Element, selection: Selection): E
     return { ...old, attributes: { ...old.attributes, ...update.attributes }, children }
   }
   const old = found(root, given, selection)
-  return substituted(root, old, merged(old, given))
+  return substituted(root, [old], merged(old, given))
 }
 
 /** Pacemaker evaluates a value that begins with the name of its attribute, as in `epoch="epoch++"`. */
@@ -57,14 +57,57 @@ function isIncrement([name, value]: readonly [string, string]): boolean {
   return value.startsWith(`${name}++`) || value.startsWith(`${name}+=`)
 }
 
-/** Deletes the first match, which must have all attributes of `given`. It is no error if there is none. */
-export function deleted(root: Element, given: Element, { scope, xpath }: Selection): Element {
+/** Deletes the first match. It is no error if there is none. */
+export function deleted(root: Element, given: Element, selection: Selection): Element {
+  // A whole section stands for its children.
+  const isSection = selection.xpath === undefined && selection.scope.endsWith(`/${given.name}`) && given.name !== 'cib'
+  return (isSection ? given.children.filter(isElement) : [given]).reduce(
+    (rest, one) => without(rest, matches(rest, one, selection).slice(0, 1)),
+    root,
+  )
+}
+
+export function deletedAll(root: Element, xpath: string): Element {
+  return without(root, matches(root, element(''), { scope: '/cib', xpath }))
+}
+
+/** Refuses a deletion that Pacemaker would make in the status section. `root` has that section. */
+export function refuseDeletionInStatus(root: Element, given: Element, selection: Selection, isOfAll: boolean): void {
+  const found = matches(root, given, selection)
+  const status = new Set(select(root, '/cib/status//*'))
+  if ((isOfAll ? found : found.slice(0, 1)).some(one => status.has(one) || one.name === 'status'))
+    refuseStatus('status')
+}
+
+/** Without an XPath, a match must have all attributes of `given`. */
+function matches(root: Element, given: Element, { scope, xpath }: Selection): readonly Element[] {
   refuseStatus(xpath ?? scope)
   const fits = ({ name, attributes }: Element): boolean =>
     name === given.name && Object.entries(given.attributes).every(([key, value]) => attributes[key] === value)
-  const old = xpath === undefined ? select(root, `${scope}//*`).find(fits) : select(root, xpath)[0]
-  if (old === root) throw new ToolError(exit.usage, 'the root cannot be deleted')
-  return old ? substituted(root, old, undefined) : root
+  return xpath === undefined ? select(root, `${scope}//*`).filter(fits) : select(root, xpath)
+}
+
+function without(root: Element, gone: readonly Element[]): Element {
+  if (gone.includes(root)) throw new ToolError(exit.usage, 'the root cannot be deleted')
+  return gone.length === 0 ? root : substituted(root, gone, undefined)
+}
+
+/** Leaves only the nodes, without their attributes. */
+export function erased(root: Element): Element {
+  const nodes = childrenOf(within(root, 'configuration', 'nodes'), 'node').map(one => ({ ...one, children: [] }))
+  const sections = [element('crm_config'), element('nodes', {}, nodes), element('resources'), element('constraints')]
+  const attributes = { ...root.attributes, admin_epoch: String(Number(root.attributes.admin_epoch ?? 0) + 1) }
+  return { ...root, attributes, children: [element('configuration', {}, sections)] }
+}
+
+/** `--modify --allow-create`. */
+export function modifiedOrCreated(root: Element, given: Element, selection: Selection): Element {
+  const { scope, xpath } = selection
+  const isThere =
+    xpath !== undefined || [...select(root, scope), ...select(root, `${scope}//*`)].some(one => isSame(one, given))
+  if (isThere) return modified(root, given, selection)
+  refuseStatus(scope)
+  return created(root, given, selection)
 }
 
 /** Only relabels the CIB, since each schema of Pacemaker 2 is a superset of the previous one. */
@@ -125,7 +168,10 @@ function found(root: Element, given: Element, { scope, xpath }: Selection): Elem
 
 function refuseStatus(path: string): void {
   if (/(?:^|\/)(?:status|node_state|lrm\w*|transient_attributes)(?:$|[/[])/.test(path))
-    throw new ToolError(exit.unimplemented, 'the status section cannot be written: use crm_attribute or crm_resource')
+    throw new ToolError(
+      exit.unimplemented,
+      'the status section cannot be written: use crm_attribute, crm_resource or crm_ticket',
+    )
 }
 
 function withSection(root: Element, scope: string, change: (section: Element) => Element): Element {
@@ -137,13 +183,13 @@ function withSection(root: Element, scope: string, change: (section: Element) =>
 const sections =
   /^\/cib\/configuration(?:\/(?:crm_config|nodes|resources|constraints|(?:rsc|op)_defaults|acls|fencing-topology|tags|alerts))?$/
 
-function substituted(root: Element, old: Element, now: Element | undefined): Element {
-  function visit(element: Element): Element[] {
-    if (element === old) return now ? [now] : []
-    const children = element.children.flatMap(visit)
-    const same =
-      children.length === element.children.length && children.every((one, at) => one === element.children[at])
-    return [same ? element : { ...element, children }]
+function substituted(root: Element, all: readonly Element[], now: Element | undefined): Element {
+  const old = new Set(all)
+  function visit(one: Element): Element[] {
+    if (old.has(one)) return now ? [now] : []
+    const children = one.children.flatMap(visit)
+    const same = children.length === one.children.length && children.every((child, at) => child === one.children[at])
+    return [same ? one : { ...one, children }]
   }
   return visit(root)[0] as Element
 }

@@ -41,6 +41,9 @@ test.each([
   [['-D', '-o', 'resources', '--xpath', '//group/primitive[@id="b"]/..'], '<!--why-->'],
   [['-D', '--xpath', '//primitive'], first.replace('<primitive id="a"/>', '')],
   [['-D', '-X', '<primitive id="a" type="other"/>'], first],
+  [['-d', '-f', '--xpath', '//primitive'], '<!--why--><group id="g"/>'],
+  [['-M', '-c', '-o', 'resources', '-X', '<primitive id="z"/>'], `${first}<primitive id="z"/>`],
+  [['-E', '-f'], ''],
 ])('cibadmin %j', async (args, resources) => {
   expect(await cibadmin(args)).toMatchObject({ code: 0, resources })
 })
@@ -52,6 +55,9 @@ test.each([
   [['-R', '-o', 'status', '-X', '<status/>'], 3, /status section/],
   [['-D', '--xpath', "//node_state[@uname='alpha']"], 3, /status section/],
   [['-D', '--xpath', '/cib'], 64, /root/],
+  [['-D', '--xpath', '//transient_attributes'], 3, /status section/],
+  [['-D', '-X', '<node_state id="1"/>'], 3, /status section/],
+  [['-E'], 107, /needs --force/],
   [['-C', '-o', 'resources', '-X', '<group id="g"/>'], 108, /group g exists/],
   [['-C', '-o', 'resource', '-X', '<group id="h"/>'], 64, /no section/],
   [['-M', '-X', '<cib admin_epoch="admin_epoch++"/>'], 3, /not supported/],

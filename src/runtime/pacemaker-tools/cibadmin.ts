@@ -1,7 +1,19 @@
 import { element, printVerbatim } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { epochOfPatch, parsed, patched, patchSummary } from '../resources/cib/changes.ts'
-import { created, deleted, modified, replaced, type Selection, standbyChanges, upgraded } from './cib-operations.ts'
+import {
+  created,
+  deleted,
+  deletedAll,
+  erased,
+  modified,
+  modifiedOrCreated,
+  refuseDeletionInStatus,
+  replaced,
+  type Selection,
+  standbyChanges,
+  upgraded,
+} from './cib-operations.ts'
 import { exit, ToolError } from './exit.ts'
 import { defineTool, type LiveCluster, lastOf, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
 import { select } from './xpath.ts'
@@ -13,6 +25,10 @@ const options = {
   create: '-C --create',
   modify: '-M --modify',
   delete: '-D --delete',
+  deleteAll: '-d --delete-all',
+  erase: '-E --erase',
+  allowCreate: '-c --allow-create',
+  force: '-f --force',
   upgrade: '-u --upgrade',
   bump: '-B --bump',
   scope: '-o --scope=',
@@ -21,16 +37,29 @@ const options = {
   file: '-x --xml-file=',
   pipe: '-p --xml-pipe',
   timeout: '-t --timeout=',
-  // Every node has the CIB, every call is synchronous, and none of these commands asks for confirmation.
-  implied: '-l --local -s --sync-call -f --force',
+  // Every node has the CIB, and every call is synchronous.
+  implied: '-l --local -s --sync-call',
 }
 
 const operations = { replace: replaced, create: created, modify: modified, delete: deleted }
 
 export const cibadmin: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
-  const command = lastOf(call, 'query', 'patch', 'replace', 'create', 'modify', 'delete', 'upgrade', 'bump')
-  if (command === undefined) throw new ToolError(exit.usage, 'expected one of -Q, -P, -R, -C, -M, -D, -u and -B')
+  const command = lastOf(
+    call,
+    'query',
+    'patch',
+    'replace',
+    'create',
+    'modify',
+    'delete',
+    'deleteAll',
+    'erase',
+    'upgrade',
+    'bump',
+  )
+  if (command === undefined)
+    throw new ToolError(exit.usage, 'expected one of -Q, -P, -R, -C, -M, -D, -d, -E, -u and -B')
   const selection = { scope: pathOf(flags.scope), xpath: flags.xpath }
   const timeout = timeoutOf(flags.timeout)
   if (command === 'query') return query(selection, target)
@@ -39,8 +68,17 @@ export const cibadmin: Tool = defineTool(options, async (call, target) => {
   if (command === 'upgrade') return cluster.edit({ summary: 'upgrade the schema', change: upgraded })
   // A copy counts as a change, and so gets the next epoch.
   if (command === 'bump') return cluster.edit({ summary: 'bump the epoch', change: root => ({ ...root }) })
-  if (command === 'delete' && flags.xpath !== undefined)
-    return cluster.edit({ summary: `delete ${flags.xpath}`, change: root => deleted(root, element(''), selection) })
+  if ((command === 'erase' || command === 'deleteAll') && !('force' in flags))
+    throw new ToolError(exit.unsafe, 'this command can destroy the configuration, so it needs --force')
+  if (command === 'erase') return cluster.edit({ summary: 'erase the configuration', change: erased })
+  const { xpath } = flags
+  if (xpath !== undefined && (command === 'delete' || command === 'deleteAll')) {
+    refuseDeletionInStatus(target.verbatim({ status: true }), element(''), selection, command === 'deleteAll')
+    const change = (root: Element): Element =>
+      command === 'delete' ? deleted(root, element(''), selection) : deletedAll(root, xpath)
+    return cluster.edit({ summary: `delete ${xpath}`, change })
+  }
+  if (command === 'deleteAll') throw new ToolError(exit.usage, '--delete-all needs --xpath')
 
   const reads = flags.file ?? ('pipe' in flags ? '-' : undefined)
   const text = flags.text ?? call.input
@@ -49,11 +87,26 @@ export const cibadmin: Tool = defineTool(options, async (call, target) => {
   const given = parsed(text)
   if ('error' in given) throw new ToolError(exit.badConfiguration, given.error)
   if (command === 'patch') return patch(given, target, cluster)
-  return cluster.edit({
+  if (command === 'delete') refuseDeletionInStatus(target.verbatim({ status: true }), given, selection, false)
+  const operation = command === 'modify' && 'allowCreate' in flags ? modifiedOrCreated : operations[command]
+  const output = await cluster.edit({
     summary: `${command} ${given.attributes.id ?? flags.scope ?? given.name}`,
-    change: root => operations[command](root, given, selection),
+    change: root => operation(root, given, selection),
   })
+  if (command === 'create') requireNodes(given, target)
+  return output
 })
+
+/** The nodes of a CIB are corrected to those of corosync.conf, so a node that was created may not be there. */
+function requireNodes(given: Element, target: Target): void {
+  const ids = new Set(select(target.configuration(), '//nodes/node').map(one => one.attributes.id))
+  const lost = select(given, '//node').find(one => !ids.has(one.attributes.id))
+  if (lost)
+    throw new ToolError(
+      exit.unimplemented,
+      `no node with the id ${lost.attributes.id} was created: add it to corosync.conf, and run muster reload`,
+    )
+}
 
 function pathOf(scope = 'all'): string {
   if (scope === 'all') return '/cib'

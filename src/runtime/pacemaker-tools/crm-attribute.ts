@@ -3,6 +3,7 @@ import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { withNodeUtilization } from '../../policy/edits/values.ts'
 import { matchPattern } from '../../policy/patterns.ts'
 import { exit, ToolError } from './exit.ts'
+import { failurePairs, isAboutFailures, setFailure } from './fail-counts.ts'
 import type { Parsed } from './options.ts'
 import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
 import { type Formatted, outputAs } from './xml-result.ts'
@@ -68,7 +69,9 @@ async function run(command: Command | undefined, flags: Flags, target: Target): 
 
   const value = command === 'delete' ? null : literal(flags.update ?? '')
   const setTransient = (name: string): Promise<void> =>
-    target.cluster().setTransient({ node: node ?? '', name, value, private: undefined, dampen: undefined })
+    isAboutFailures(name)
+      ? setFailure(node ?? '', name, value, target)
+      : target.cluster().setTransient({ node: node ?? '', name, value, private: undefined, dampen: undefined })
   if (pattern !== undefined) {
     if (section !== 'status')
       throw new ToolError(exit.usage, '--pattern changes only attributes with --lifetime reboot')
@@ -135,24 +138,25 @@ function selected(pairs: readonly Pair[], { name, id, pattern }: Flags): readonl
 }
 
 function pairsIn(section: Section, holder: Element | undefined, flags: Flags, target: Target): readonly Pair[] {
-  // The controller stores fail counts separately from the attributes that agents set.
-  if (section === 'status' && /^(?:fail-count|last-failure)-/.test(flags.name ?? '')) {
-    const states = childrenOf(within(target.withStatus(), 'status'), 'node_state')
-    const state = states.find(one => one.attributes.uname === holder?.attributes.uname)
-    return childrenOf(within(state, 'transient_attributes', 'instance_attributes'), 'nvpair').map(one => one.attributes)
-  }
-  if (section === 'status')
-    return target
-      .cluster()
-      .attributes()
-      .flatMap(({ node, name, written: value }) =>
-        node === holder?.attributes.uname && value !== null
-          ? [{ id: `status-${holder.attributes.id}-${name}`, name, value }]
-          : [],
-      )
+  if (section === 'status') return transientPairs(holder as Element, flags, target)
   return childrenOf(holder, 'utilization' in flags ? 'utilization' : setKinds[section])
     .filter(set => flags.set === undefined || set.attributes.id === flags.set)
     .flatMap(set => childrenOf(set, 'nvpair').map(one => one.attributes))
+}
+
+/** Agents ask for single attributes in each action, and reading the fail counts costs a whole status. */
+function transientPairs({ attributes: { id, uname = '' } }: Element, { name, pattern }: Flags, target: Target): Pair[] {
+  const isOneName = pattern === undefined && name !== undefined
+  if (isOneName && isAboutFailures(name)) return [...failurePairs(uname, target)]
+  const own = target
+    .cluster()
+    .attributes()
+    .flatMap(one =>
+      one.node === uname && one.written !== null
+        ? [{ id: `status-${id}-${one.name}`, name: one.name, value: one.written }]
+        : [],
+    )
+  return isOneName ? own : [...own, ...failurePairs(uname, target)]
 }
 
 function query(section: Section, found: readonly Pair[], flags: Flags): Formatted {

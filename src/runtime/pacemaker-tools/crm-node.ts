@@ -11,12 +11,16 @@ const options = {
   partition: '-p --partition',
   quorum: '-q --quorum',
   nameFor: '-N --name-for-id=',
+  remove: '-R --remove=',
+  force: '-f --force',
   quiet: '-Q --quiet',
 }
 
 export const crmNode: Tool = defineTool(options, (call, target) => {
   const { self, nodes, quorate } = target.cluster()
-  switch (lastOf(call, 'id', 'list', 'name', 'partition', 'quorum', 'nameFor')) {
+  switch (lastOf(call, 'id', 'list', 'name', 'partition', 'quorum', 'nameFor', 'remove')) {
+    case 'remove':
+      return remove(call.flags.remove ?? '', 'force' in call.flags, nodes)
     case 'id':
       return nodeInfo(self, self.id)
     case 'name':
@@ -39,9 +43,18 @@ export const crmNode: Tool = defineTool(options, (call, target) => {
       return nodeInfo(found, found.name)
     }
     default:
-      throw new ToolError(exit.usage, 'expected one of -i, -l, -n, -N, -p and -q')
+      throw new ToolError(exit.usage, 'expected one of -i, -l, -n, -N, -p, -q and -R')
   }
 })
+
+/** A reload of corosync.conf drops a node from the CIB. This call follows that step in scripts, and confirms it. */
+function remove(given: string, force: boolean, nodes: readonly ClusterNode[]): string {
+  if (!force) throw new ToolError(exit.usage, 'removing a node is dangerous, so it needs --force')
+  const node = nodes.find(one => one.name.toLowerCase() === given.toLowerCase() || String(one.id) === given)
+  if (!node) return ''
+  const way = 'stop it, delete it from corosync.conf on all nodes, and run muster reload'
+  throw new ToolError(exit.unsafe, `${node.name} is still a node of the cluster: ${way}`)
+}
 
 function stateOf({ member }: ClusterNode): string {
   return member ? 'member' : 'lost'

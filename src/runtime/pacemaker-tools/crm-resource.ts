@@ -1,15 +1,17 @@
 import { promoted as promotedRole } from '../../../gen/policy/state.ts'
-import { readMs } from '../../formats/cib/data-types.ts'
+import { readBoolean, readMs } from '../../formats/cib/data-types.ts'
 import { printInstant, readDuration } from '../../formats/cib/dates.ts'
-import { printVerbatim } from '../../formats/cib/verbatim.ts'
+import { element, printVerbatim } from '../../formats/cib/verbatim.ts'
 import { instancesOf } from '../../policy/edits/instances.ts'
 import { activeNodes, endOf, manualConstraints } from '../../policy/edits/placement.ts'
-import { idOf, lineageOf } from '../../policy/edits/tree.ts'
+import { idOf, isClone, lineageOf } from '../../policy/edits/tree.ts'
+import { deleted } from './cib-operations.ts'
 import { exit, ToolError } from './exit.ts'
 import { forceAction, forceOptions } from './force-action.ts'
 import type { Parsed } from './options.ts'
-import { getValue, requireResource, setValue } from './resource-values.ts'
+import { getValue, metaAttributesOf, requireResource, setValue } from './resource-values.ts'
 import { defineTool, findNode, lastOf, literal, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
+import { outputAs } from './xml-result.ts'
 
 const commands = {
   get: '-g --get-parameter=',
@@ -24,12 +26,15 @@ const commands = {
   fail: '-F --fail',
   restart: '--restart',
   wait: '--wait',
+  remove: '-D --delete',
   ...forceOptions,
 }
 const options = {
+  ...outputAs,
   ...commands,
   resource: '-r --resource=',
-  node: '-N --node=',
+  node: '-N -H --node --host-uname=',
+  type: '-t --resource-type=',
   value: '-v --parameter-value=',
   meta_attributes: '-m --meta',
   utilization: '-z --utilization',
@@ -50,8 +55,11 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
   if (command === undefined) throw new ToolError(exit.usage, 'expected a command; --help lists them')
   if (flags.lifetime !== undefined && !readDuration(flags.lifetime))
     throw new ToolError(exit.usage, `--lifetime: ${flags.lifetime} is not a duration of ISO 8601, such as PT30M`)
-  const resource = flags.resource?.replace(/:\d+$/, '')
-  if (resource !== undefined) requireResource(resource, target)
+  if (flags.outputAs === 'xml' && !hasNoXmlContent.includes(command))
+    throw new ToolError(exit.unimplemented, '--output-as=xml is supported only for changes')
+  const [, resource, instance] = /^(.*?)(?::(\d+))?$/s.exec(flags.resource ?? '')?.map(part => part || undefined) ?? []
+  if (resource !== undefined && (command !== 'remove' || instance !== undefined)) requireResource(resource, target)
+  if (resource !== undefined && instance !== undefined) checkInstance(resource, Number(instance), command, target)
   const node = flags.node === undefined ? undefined : findNode(target.configuration(), flags.node)?.attributes.uname
   if (flags.node !== undefined && node === undefined)
     throw new ToolError(exit.noSuchObject, `there is no node ${flags.node}`)
@@ -84,7 +92,9 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
     case 'delete':
       return report(await setValue(resource, kind, { name: flags.delete ?? '', value: null }, 'force' in flags, target))
     case 'locate':
-      return locate(resource, flags, target)
+      return locate(resource, instance, flags, target)
+    case 'remove':
+      return remove(resource, flags.type, target)
     case 'fail':
       return fail(resource, node, target)
     case 'restart':
@@ -101,6 +111,7 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
         await removing(target, {
           do: 'resources-edit',
           action: 'clear',
+          alone: true,
           resource,
           node,
           promoted: 'promoted' in flags,
@@ -112,6 +123,51 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
     }
   }
 })
+
+/** The commands whose answer in XML is only a status. */
+const hasNoXmlContent: readonly string[] = [
+  'set',
+  'delete',
+  'move',
+  'ban',
+  'clear',
+  'cleanup',
+  'refresh',
+  'fail',
+  'restart',
+  'wait',
+  'remove',
+]
+
+/** Values belong to all instances, and those of an anonymous clone share their history on a node. No other command may widen `NAME:N`. */
+function checkInstance(resource: string, number: number, command: string, target: Target): void {
+  const lineage = lineageOf(target.configuration(), resource)
+  const clone = lineage.slice(1).find(isClone)
+  const name = `${resource}:${number}`
+  if (!clone) throw new ToolError(exit.noSuchObject, `there is no resource ${name}`)
+  if (['get', 'set', 'delete', 'locate'].includes(command)) return
+  if (['move', 'ban', 'clear', 'restart', 'remove'].includes(command))
+    throw new ToolError(
+      exit.invalidParameter,
+      `${name} is one instance of a clone: name ${idOf(clone)}, and a node with --node`,
+    )
+  if (readBoolean(metaAttributesOf(resource, target).meta.get('globally-unique') ?? ''))
+    throw new ToolError(
+      exit.unimplemented,
+      `this command cannot select one instance of a unique clone: name ${resource}`,
+    )
+}
+
+/** As in Pacemaker, it is no error if there is no such resource of that type. */
+async function remove(resource: string, type: string | undefined, target: Target): Promise<string> {
+  if (type === undefined) throw new ToolError(exit.usage, 'name the type with -t: primitive, group or clone')
+  const selection = { scope: '/cib/configuration/resources', xpath: undefined }
+  await target.cluster().edit({
+    summary: `delete ${resource}`,
+    change: root => deleted(root, element(type, { id: resource }), selection),
+  })
+  return ''
+}
 
 async function cleanUp(
   refresh: boolean,
@@ -137,16 +193,19 @@ async function fail(resource: string, node: string | undefined, target: Target):
   return ''
 }
 
-function locate(resource: string, flags: Flags, target: Target): string | Output {
-  const lines = instancesOf(target.withStatus(), resource).flatMap(({ instance, nodes }) =>
-    nodes.map(node =>
-      'quiet' in flags
-        ? `${node}\n`
-        : `resource ${resource} is running on: ${node}${instance.role === promotedRole ? ' Promoted' : ''}\n`,
-    ),
-  )
+function locate(resource: string, number: string | undefined, flags: Flags, target: Target): string | Output {
+  const all = instancesOf(target.withStatus(), resource)
+  const lines = all
+    .filter(one => number === undefined || one.instance.number === Number(number))
+    .flatMap(({ instance, nodes }) =>
+      nodes.map(node =>
+        'quiet' in flags
+          ? `${node}\n`
+          : `resource ${flags.resource} is running on: ${node}${instance.role === promotedRole ? ' Promoted' : ''}\n`,
+      ),
+    )
   if (lines.length > 0) return [...new Set(lines)].join('')
-  return { code: exit.ok, stdout: '', stderr: `resource ${resource} is NOT running\n` }
+  return { code: exit.ok, stdout: '', stderr: `resource ${flags.resource} is NOT running\n` }
 }
 
 /** The node from which a move or ban without `--node` bans a resource: its only node, or that of its only promoted instance. */
@@ -168,7 +227,7 @@ async function place(
 ): Promise<string> {
   const cluster = target.cluster()
   const promoted = 'promoted' in flags
-  const request = { do: 'resources-edit', resource, promoted, lifetime: flags.lifetime } as const
+  const request = { do: 'resources-edit', resource, promoted, lifetime: flags.lifetime, alone: true } as const
   const [from, ...more] = action === 'move' && node ? activeNodes(target.withStatus(), { resource, promoted }) : []
   if (from !== undefined && from === node && more.length === 0)
     throw new ToolError(exit.exists, `${resource} is already ${promoted ? 'promoted' : 'active'} on ${node}`)

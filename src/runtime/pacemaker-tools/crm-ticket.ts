@@ -1,9 +1,11 @@
 import { shellWord } from '../../core/shell.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
+import { propertySet, standbyProperty, ticketsOnStandby } from '../../formats/cib/ticket-properties.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { withPair } from '../../policy/edits/values.ts'
 import { grantWarning } from '../resources/tickets/warnings.ts'
 import { exit, ToolError } from './exit.ts'
-import { defineTool, lastOf, type Tool } from './tool.ts'
+import { defineTool, type LiveCluster, lastOf, type Target, type Tool } from './tool.ts'
 
 const options = {
   ticket: '-t --ticket=',
@@ -35,7 +37,7 @@ export const crmTicket: Tool = defineTool(options, async (call, target) => {
   if (changes.length > 0) {
     const cluster = target.cluster()
     if (!('force' in flags)) refuseUnforced(ticket as string, changes)
-    for (const action of changes) await cluster.ask({ do: 'resources-ticket-by-hand', ticket, action })
+    for (const action of changes) await change(ticket as string, action, cluster, target)
     return ''
   }
   const root = target.withStatus()
@@ -64,6 +66,33 @@ export const crmTicket: Tool = defineTool(options, async (call, target) => {
   if (ticket && all.size === 0) throw new ToolError(exit.noSuchObject, `there is no ticket ${ticket}`)
   return [...all].map(([id, state]) => (query === 'raw' ? `${id}\n` : lineOf(id, state, query === 'details'))).join('')
 })
+
+/** As in Pacemaker, a standby outlasts a revocation, and may precede a grant. */
+async function change(ticket: string, action: string, cluster: LiveCluster, target: Target): Promise<void> {
+  const states = childrenOf(within(target.withStatus(), 'status', 'tickets'), 'ticket_state')
+  const { granted, standby } = states.find(one => one.attributes.id === ticket)?.attributes ?? {}
+  const ask = (wanted: string): Promise<unknown> =>
+    cluster.ask({ do: 'resources-ticket-by-hand', ticket, action: wanted })
+  const isRemembered = ticketsOnStandby(target.configuration()).includes(ticket)
+  const remember = async (isWanted: boolean): Promise<void> => {
+    const pair = {
+      section: 'crm_config',
+      set: propertySet,
+      name: standbyProperty(ticket),
+      value: isWanted ? 'true' : null,
+    }
+    if (isWanted !== isRemembered)
+      await cluster.edit({ summary: `${action} ${ticket}`, change: root => withPair(root, pair) })
+  }
+  if (action === 'standby' && granted !== 'true') {
+    // This changes nothing, but is refused if a member manages the ticket.
+    await ask('activate')
+    return remember(true)
+  }
+  await ask(action === 'grant' && standby === 'true' ? 'grant-on-standby' : action)
+  // A revocation needs no quorum, and must not fail for the lack of it.
+  if (cluster.quorate) await remember(action === 'revoke' && standby === 'true')
+}
 
 function refuseUnforced(ticket: string, changes: readonly string[]): void {
   if (changes.includes('grant')) throw new ToolError(exit.noPermission, `nothing was done: ${grantWarning(ticket)}`)

@@ -73,7 +73,11 @@ export async function setValue(
   const holders =
     kind === 'meta_attributes' && !force ? metaHolders(target.configuration(), resource, pair.name) : [resource]
   let report = ''
-  for (const holder of holders) report += await setOwnValue(holder, kind, pair, target)
+  for (const holder of holders) {
+    report += await setOwnValue(holder, kind, pair, target)
+    // Pacemaker deletes only the first value that it finds, so a disabled group stays disabled.
+    if (pair.value === null && report !== '') break
+  }
   return report
 }
 

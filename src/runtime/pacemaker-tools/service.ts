@@ -1,8 +1,10 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Configuration } from '../../../gen/cluster/messages.ts'
+import { failCountProtocol } from '../../../gen/cluster/versions.ts'
+import { rec } from '../../core/value.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
-import { type Author, withOverridesRecorded } from '../../policy/edits/authorship.ts'
+import { type Author, keepingLabels, withOverridesRecorded, withoutLabels } from '../../policy/edits/authorship.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Handlers } from '../daemon/service.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
@@ -65,7 +67,7 @@ export function withTools(
   async function edit(request: EditRequest): Promise<Output> {
     const change: EditRequest['change'] = root => {
       const result = request.change(root)
-      return 'error' in result ? result : withOverridesRecorded(root, result)
+      return 'error' in result ? result : withOverridesRecorded(root, keepingLabels(root, result))
     }
     const { warnings = [] } = checked(await editor.edit({ ...request, change })) as {
       readonly warnings?: readonly string[]
@@ -82,6 +84,16 @@ export function withTools(
     const outcome = await awaitWithTimeout(system.clock, ms, ended)
     if (!outcome) throw new ToolError(exit.timeout, `timed out after ${ms} ms. A change may still take effect`)
     return outcome()
+  }
+
+  async function setFailCount(name: string, entry: Parameters<LiveCluster['setFailCount']>[1]): Promise<void> {
+    const { members, ringProtocol } = controller()
+    const id = members.items.find(one => nameIn(cluster(), one) === name)
+    const way = 'use crm_resource --cleanup or --fail'
+    if (id === undefined) throw new ToolError(exit.unimplemented, `${name} is no member of the ring: ${way}`)
+    if (ringProtocol < failCountProtocol)
+      throw new ToolError(exit.unimplemented, `setting a fail count needs this release on every member: ${way}`)
+    checked(await order('SetFailCount', { node: id, entry: rec({ ...entry, last: null, reason: '' }) }))
   }
 
   function live(client: number, author: Author): LiveCluster {
@@ -105,6 +117,7 @@ export function withTools(
       },
       attributes: () => [...attributesOf(node, state()), ...offlineAttributesOf(node, state())],
       setTransient: async change => void (await ask({ do: 'attribute-set', offline: true, ...change }, client)),
+      setFailCount,
       setPermanent: async change => void (await ask({ do: 'cib-attribute', ...change, author }, client)),
       author,
       edit,
@@ -121,7 +134,10 @@ export function withTools(
         now,
         configuration,
         withStatus: () => withStatus(configuration(), node, state()),
-        verbatim: ({ status }) => (status ? withStatus(editor.current(), node, state()) : editor.current()),
+        verbatim: ({ status }) => {
+          const root = withoutLabels(editor.current())
+          return status ? withStatus(root, node, state()) : root
+        },
         fencings: () => fenceHistoryOf(node, state()),
         cluster: () => live(client, request.instance ? 'agent' : 'tool'),
         failedPlan: () => failedPlanNotes(controller()),

@@ -1,3 +1,4 @@
+import type { FailCountEntry } from '../../../gen/policy/cib.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import type { Author } from '../../policy/edits/authorship.ts'
@@ -53,6 +54,7 @@ export interface LiveCluster {
   readonly lastRingsOf: (id: number) => { readonly lastShared: number | null; readonly lastFenced: number | null }
   readonly attributes: () => readonly TransientAttribute[]
   readonly setTransient: (change: TransientChange) => Promise<void>
+  readonly setFailCount: (node: string, entry: Omit<FailCountEntry, 'last' | 'reason' | 'canonical'>) => Promise<void>
   /** Who has called the tool. */
   readonly author: Author
   readonly setPermanent: (change: PermanentChange) => Promise<void>

@@ -55,6 +55,9 @@ test.each([
   ['crm_attribute -t constructor -n a', 64, ''],
   ['crm_attribute -n a -v 1', 3, ''],
   ['crm_resource -B -r r -N alpha', 3, ''],
+  ['crm_resource --restart -r r:1', 2, ''],
+  ['crm_resource -B -r r:1 -H alpha', 2, ''],
+  ['crm_resource --locate -r c:1', 105, ''],
 ])('with CIB_file, %s exits with %i', async (line, code, stdout) => {
   expect(await run(line)).toMatchObject({ code, stdout })
 })

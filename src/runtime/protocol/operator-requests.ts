@@ -42,6 +42,8 @@ export const operatorVerbs = {
     promoted: optional(flag),
     /** For a move or ban. It counts from the request's arrival, by the node's clock. */
     lifetime: optional(text('a duration of ISO 8601, such as PT30M', /^P[\dYMWDTHS]{2,80}$/)),
+    /** A move, ban or clear changes only the constraints that `crm_resource` would. */
+    alone: optional(flag),
     values: optional(values),
     epoch: optional(epoch),
     dryRun: optional(flag),

@@ -24,7 +24,10 @@ export const ticketVerbs = {
   /** An operator's change of a ticket that has no member. `unmanage` states that it no longer has one. */
   'resources-ticket-by-hand': {
     ticket,
-    action: text('grant, revoke, standby, activate or unmanage', /^(?:grant|revoke|standby|activate|unmanage)$/),
+    action: text(
+      'grant, revoke, standby, activate or unmanage',
+      /^(?:grant|grant-on-standby|revoke|standby|activate|unmanage)$/,
+    ),
   },
   /** Replicates a ticket's resources to the other sites. */
   'ticket-replicate': { ticket, dryRun: optional(flag), force: optional(flag) },

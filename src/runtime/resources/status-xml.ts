@@ -8,6 +8,7 @@ import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { mapOf } from '../../core/value.ts'
 import { digestOf, nothingForcesRestart, outdatedDigest } from '../../formats/cib/digest.ts'
+import { ticketsOnStandby } from '../../formats/cib/ticket-properties.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { featureSet } from '../../policy/graph/attributes.ts'
 import { digestedParameters, parametersIn } from '../../policy/parameters.ts'
@@ -46,8 +47,14 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
       locks.filter(one => one.node === entry.name),
     ),
   )
-  const tickets = [...cib.tickets].map(([id, standby]) =>
-    element('ticket_state', { id, granted: true, standby: standby || undefined }),
+  const waiting = ticketsOnStandby(root)
+  const revoked = machineState(node, state, 'Leases')?.revocations.keys ?? []
+  const tickets = [...new Set([...cib.tickets.keys, ...revoked, ...waiting])].map(id =>
+    element('ticket_state', {
+      id,
+      granted: cib.tickets.has(id),
+      standby: (cib.tickets.get(id) ?? waiting.includes(id)) || undefined,
+    }),
   )
   // Dry runs and `muster policy` evaluate date rules in the cluster's time zone.
   const zone = { 'utc-offset': view.time?.offset || undefined }

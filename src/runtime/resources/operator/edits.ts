@@ -65,6 +65,7 @@ function edited(root: Element, command: EditCommand, now: number): Element {
     resource: needed('resource'),
     node: command.node,
     promoted: command.promoted,
+    alone: command.alone,
     until: command.lifetime === undefined ? undefined : endOfLifetime(command.lifetime, now),
   })
   const withEach = (set: (cib: Element, pair: Pair) => Element): Element =>

@@ -34,6 +34,7 @@ const keptRevocation =
 
 const actions: Readonly<Record<string, HandAction>> = {
   grant: 'GrantByHand',
+  'grant-on-standby': 'GrantOnStandby',
   revoke: 'RevokeByHand',
   standby: 'StandbyByHand',
   activate: 'ActivateByHand',

@@ -1,0 +1,12 @@
+/* The states that `tool-states` accepts although they differ from Pacemaker's. The manual lists the same. */
+
+import type { Exit } from '../../lab/command.ts'
+
+/** Returns the reason, if the differing `lines` after this command are accepted. `peer` is how Pacemaker's tool has ended. */
+export function acceptedAs(command: string, peer: Exit, lines: readonly string[]): string | undefined {
+  if (/--(?:ban|move|clear) -r each /.test(`${command} `) && lines.every(line => /cli-\w+-(?:each|all)\b/.test(line)))
+    return 'a ban or move of a cloned primitive is one of its clone'
+  if (peer.code === 108 && command.includes('<cluster_property_set id="cib-bootstrap-options">'))
+    return "Pacemaker's daemons have already created cib-bootstrap-options"
+  return undefined
+}
