@@ -1,2 +1,11 @@
 /** The tests of the previous release that may fail. Each either expects a result that was wrong, or depends on nothing that users see. */
-export const excuses: readonly (readonly [name: RegExp, reason: string])[] = []
+export const excuses: readonly (readonly [name: RegExp, reason: string])[] = [
+  [
+    /^scenario "a (?:ring that lacks a node waits for the save|whole ring acts at once)/,
+    'It expects the status report of protocol 10, and that a ring without quorum saves its members, which could undo a fencing.',
+  ],
+  [
+    /^scenario "a registry's owner times its lease/,
+    'It expects that an owner ignores a rival until its next heartbeat, which kept a resumed site running beside the new owner.',
+  ],
+]

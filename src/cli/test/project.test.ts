@@ -25,17 +25,20 @@ test.each([
 
 test('a scenario that leaves the world of its invariant passes with a warning, unless the project asks for more', async () => {
   const pool = `signal Take
+signal Grow
 machine Pool {
-  state { taken: int = 0 }
-  on Take { taken := taken + 1 }
+  state { size: int = 1, taken: int = 0 }
+  on Take { if taken < size { taken := taken + 1 } }
+  on Grow { size := 2 }
 }
 stack Pools = Pool
 model One {
   nodes 1 of Pools
-  world { operator Take at any node times 1 }
+  world { operator Take at any node }
   always one: 1.taken <= 1
 }
 scenario "two" on One {
+  run Grow at 1
   run Take at 1
   run Take at 1
   expect 1.taken == 2
