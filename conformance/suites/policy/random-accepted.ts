@@ -1,9 +1,9 @@
 /*
- * The differences from crm_simulate 3.0.0 that `policy-random` accepts. Each rule says why Muster stops no more than Pacemaker. The
- * manual's page on the scheduler lists the same.
+ * The differences from crm_simulate 3.0.0 that `policy-random` accepts. Muster stops no more than Pacemaker in any, except what a mandatory
+ * colocation forbids. The manual's page on the scheduler lists the same.
  */
 
-import { promoted } from '../../../gen/policy/state.ts'
+import { type Action, promoted } from '../../../gen/policy/state.ts'
 import { printXml, type Tag } from '../../../src/formats/cib/print-xml.ts'
 import { childrenOf, within } from '../../../src/formats/cib/xml.ts'
 import { rootOf } from './levels.ts'
@@ -29,7 +29,8 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   {
     // Both agree once the member's colocations are its group's. Muster stops only what a colocation forbids.
     name: 'Pacemaker drops colocations of a group if a member has its own',
-    recognises: ({ input }, folder) => agrees(input, withGroupsForMembers(input), folder),
+    recognises: ({ input }, folder) =>
+      [false, true].some(both => agrees(input, withGroupsForMembers(input, both), folder)),
   },
   {
     // The monitor for the wrong role fails, and the healthy instance is recovered once it is managed again.
@@ -39,7 +40,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
       work.options.policy === 'DemoteAll' &&
       lines.every(line =>
         work.resources.items.some(
-          one => !one.managed && one.role === promoted && line.startsWith(`-${one.name}_monitor_1`),
+          one => !one.managed && one.role === promoted && line.slice(1).startsWith(`${one.name}_monitor_1`),
         ),
       ),
   },
@@ -47,7 +48,31 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     name: 'Pacemaker 3.0.0 stops an instance of a cloned group that could move',
     recognises: found => !stopsMore(found) && found.lines.some(line => movesClonedGroup(found, line)),
   },
+  {
+    // Pacemaker breaks a mandatory colocation there. Muster stops only what that colocation forbids.
+    name: 'Pacemaker runs a dependent although an ordering blocks the start of its clone',
+    recognises: found => found.lines.every(line => startsOf(found, line).some(one => isBlockedByClone(found, one))),
+  },
+  {
+    // The promotion waits for a start that is not in the graph, so it never runs.
+    name: 'Pacemaker announces the promotion of an instance that cannot start',
+    recognises: found =>
+      found.lines.every(
+        line => /^-\w+_pre_notify_promote_0 /.test(line) && startsOf(found, line).every(one => !one.runnable),
+      ),
+  },
 ]
+
+/** The starts that Muster has planned for the resource which a differing line names. */
+function startsOf({ decision: { work } }: Comparison, line: string): readonly Action[] {
+  return work.actions.items.filter(
+    one => one.task === 'Start' && line.slice(1).startsWith(`${work.resources.at(one.resource ?? Number.NaN)?.name}_`),
+  )
+}
+
+function isBlockedByClone({ decision: { work } }: Comparison, { runnable, reason }: Action): boolean {
+  return !runnable && reason?.kind === 'ByColocation' && work.resources.at(reason.resource)?.number != null
+}
 
 function stopsMore({ lines }: Comparison): boolean {
   return lines.some(line => /^\+(\w+_(stop|demote)_0|stonith) \w+$/.test(line) && !line.includes('_notify_'))
@@ -84,10 +109,16 @@ function withoutRoleAttribute({ attributes }: Tag): Tag['attributes'] {
   return isBetweenRoles ? { ...attributes, 'node-attribute': undefined } : attributes
 }
 
-function withGroupsForMembers(cib: string): Edit {
+function withGroupsForMembers(cib: string, hasPrimaries: boolean): Edit {
   const groups = childrenOf(within(rootOf(cib), 'configuration', 'resources'), 'group')
   return ({ name, attributes }) => {
-    const group = groups.find(one => one.children.some(member => member.attributes.id === attributes.rsc))
-    return name === 'rsc_colocation' && group ? { ...attributes, rsc: group.attributes.id } : attributes
+    const whole = (id: Tag['attributes'][string]): Tag['attributes'][string] =>
+      groups.find(one => one.children.some(member => member.attributes.id === id))?.attributes.id ?? id
+    if (name !== 'rsc_colocation') return attributes
+    return {
+      ...attributes,
+      rsc: whole(attributes.rsc),
+      ...(hasPrimaries && { 'with-rsc': whole(attributes['with-rsc']) }),
+    }
   }
 }
