@@ -4,7 +4,14 @@ import path from 'node:path'
 import { Baseline, type Observed } from '../evidence/baseline.ts'
 import { type Allowance, type Check, scenariosOf, searchOf, walksIn, walksOf } from '../evidence/checks.ts'
 import { laxityOf, misfitIn, whyUnfounded } from '../evidence/claims.ts'
-import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger, warnsOfInvariants } from '../evidence/ledger.ts'
+import {
+  type Draw,
+  type DrawnMutant,
+  type Ledger,
+  readLedger,
+  updateLedger,
+  warnsOfInvariants,
+} from '../evidence/ledger.ts'
 import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
 import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
 import { type Row, rowOf } from '../evidence/rows.ts'

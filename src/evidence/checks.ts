@@ -103,7 +103,14 @@ export function scenariosOf(program: TProgram, warnsOfInvariants = false): Check
     .filter(one => !isLibrary(one))
     .flatMap(({ name: module, scenarios }) =>
       scenarios.map(
-        ({ title, model }, index): Check => ({ kind: 'scenario', name: `"${title}"`, module, model, index, warnsOfInvariants }),
+        ({ title, model }, index): Check => ({
+          kind: 'scenario',
+          name: `"${title}"`,
+          module,
+          model,
+          index,
+          warnsOfInvariants,
+        }),
       ),
     )
 }
@@ -139,7 +146,11 @@ function assertedIn({ monitors }: TModel, code: Instrumented): string[] {
 function resultOf(check: Check, code: Instrumented, limits: Limits): Result {
   const { program, machineOf } = code
   if (check.kind === 'scenario') {
-    const played = runScenario(program.modules.get(check.module)?.scenarios[check.index] as TScenario, { program, machineOf, warnsOfInvariants: check.warnsOfInvariants })
+    const played = runScenario(program.modules.get(check.module)?.scenarios[check.index] as TScenario, {
+      program,
+      machineOf,
+      warnsOfInvariants: check.warnsOfInvariants,
+    })
     if (played.ok) return passed
     const { file, line, why, values } = played.failure
     const unmet = [`${file}:${line}: ${why}`, ...values.map(one => `${one.name}: ${one.value}`)]

@@ -8,9 +8,13 @@ export function scenariosText(results: readonly ScenarioResult[]): string {
     `scenario "${title}" fails (${file}:${line}): ${why}`,
     ...values.map(one => `        ${one.name}: ${one.value}`),
   ])
-  const warnings = results.flatMap(one => (one.ok && one.warning ? `scenario "${one.title}": ${warningText(one.warning)}` : []))
+  const warnings = results.flatMap(one =>
+    one.ok && one.warning ? `scenario "${one.title}": ${warningText(one.warning)}` : [],
+  )
   const passed = results.length - failed.length
-  return [...warnings, ...failureLines, `${passed} of ${results.length} scenarios pass`].map(line => `${line}\n`).join('')
+  return [...warnings, ...failureLines, `${passed} of ${results.length} scenarios pass`]
+    .map(line => `${line}\n`)
+    .join('')
 }
 
 export function warningText({ file, line, why }: ScenarioFailure): string {

@@ -1,6 +1,6 @@
 import type { Random } from '../../../src/core/random.ts'
 import { RandomConstraints } from './random-constraints.ts'
-import { Draws, type DrawnResource, isClone, pairs, sorts, tag, type Values } from './random-draws.ts'
+import { type DrawnResource, Draws, isClone, pairs, sorts, tag, type Values } from './random-draws.ts'
 
 /**
  * A random configuration. Its nodes and resources are fixed. Its options and constraints stay until `redraw`, and an operator's commands
@@ -58,7 +58,12 @@ export class RandomCluster {
       ),
     ]
     // Pacemaker 3 would spend most of its time on upgrading an older schema.
-    const versions = { 'validate-with': `pacemaker-${this.#recent ? '4.0' : '3.7'}`, epoch: 1, num_updates: 0, admin_epoch: 0 }
+    const versions = {
+      'validate-with': `pacemaker-${this.#recent ? '4.0' : '3.7'}`,
+      epoch: 1,
+      num_updates: 0,
+      admin_epoch: 0,
+    }
     const quorum = { 'have-quorum': quorate, 'dc-uuid': 'n1' }
     return tag('cib', { ...versions, ...quorum }, tag('configuration', {}, ...configuration), status)
   }

@@ -1,4 +1,4 @@
-import { type Draws, type DrawnResource, isClone, tag, type Values } from './random-draws.ts'
+import { type DrawnResource, type Draws, isClone, tag, type Values } from './random-draws.ts'
 
 /** Draws the constraints of a random CIB. A resource depends only on earlier ones, so that they form no cycles. */
 export class RandomConstraints {

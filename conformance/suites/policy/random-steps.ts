@@ -60,7 +60,8 @@ function banOrMove({ cluster }: Scene, draws: Draws): void {
   const { id: rsc, sort } = anyResource(cluster, draws)
   const node = draws.random.pick(cluster.nodes)
   const role = draws.maybe(sort === 'promotable' ? 0.5 : 0, 'Promoted') ?? 'Started'
-  if (draws.random.chance(0.7)) cluster.locations.set(`cli-ban-${rsc}-on-${node}`, { rsc, role, node, score: '-INFINITY' })
+  if (draws.random.chance(0.7))
+    cluster.locations.set(`cli-ban-${rsc}-on-${node}`, { rsc, role, node, score: '-INFINITY' })
   else cluster.locations.set(`cli-prefer-${rsc}`, { rsc, role, node, score: 'INFINITY' })
 }
 
@@ -98,5 +99,6 @@ function changePromotion({ cluster }: Scene, draws: Draws): void {
   const { pick, chance } = draws.random
   const { id, primitives } = pick(promotable)
   if (chance(0.2)) cluster.set(id, { 'target-role': 'Unpromoted' })
-  else cluster.set(pick(cluster.nodes), { [`master-${pick(primitives)}`]: pick([undefined, 0, 5, 5000, -1, '-INFINITY']) })
+  else
+    cluster.set(pick(cluster.nodes), { [`master-${pick(primitives)}`]: pick([undefined, 0, 5, 5000, -1, '-INFINITY']) })
 }

@@ -44,7 +44,8 @@ export async function policyRandom(): Promise<SuiteResult> {
         accepted.set(rule, (accepted.get(rule) ?? 0) + 1)
         continue
       }
-      const { input, lines } = failures.length < mostShrunk ? shrink(found, one => isUnexplained(one, folder), folder) : found
+      const { input, lines } =
+        failures.length < mostShrunk ? shrink(found, one => isUnexplained(one, folder), folder) : found
       const file = path.join(folder, `${seed}-${step}.xml`)
       writeFileSync(file, input)
       failures.push({ name: `MUSTER_SEED=${seed}: ${file}`, lines })

@@ -78,7 +78,8 @@ export class Witnesses {
     }
     const [host] = hostsIn(survey, user, isUserPromoted)
     if (host === undefined || areApart(survey)) return host !== undefined
-    const [own, theirs] = this.#subject.top(user) === this.#subject.top(other) ? [user, other] : this.#tops(user, other)
+    const tops = [this.#subject.top(user), this.#subject.top(other)] as const
+    const [own, theirs] = tops[0] === tops[1] ? [user, other] : tops
     const key = `${own} ${theirs} ${isPromoted}`
     const banned = (stays: 'eq' | 'ne', leaves: 'eq' | 'ne'): Survey => {
       const node = this.#subject.node(host)
@@ -112,10 +113,6 @@ export class Witnesses {
     })
     if (first < 0 || waits.length === 0) return 'unknown'
     return waits.every(Boolean) ? 'all' : waits.some(Boolean) ? 'some' : 'none'
-  }
-
-  #tops(...resources: readonly string[]): string[] {
-    return resources.map(one => this.#subject.top(one))
   }
 
   #reactor({ site }: Scope): Reactor {

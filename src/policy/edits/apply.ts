@@ -163,7 +163,9 @@ function withAgentsIds(one: CibObject, old: Objects): CibObject {
     children: set.children.map(child => {
       const [, pair] =
         written.find(it => it[0].name === set.name && it[1].attributes.name === child.attributes.name) ?? []
-      return pair ? { ...child, attributes: { ...child.attributes, id: idOf(pair) }, children: pair.children } : visit(child)
+      return pair
+        ? { ...child, attributes: { ...child.attributes, id: idOf(pair) }, children: pair.children }
+        : visit(child)
     }),
   })
   return { ...one, element: visit(one.element) }

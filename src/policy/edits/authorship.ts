@@ -67,7 +67,9 @@ export function withAuthor(before: Element, after: Element, author: Author, isKn
     const isOption =
       set.name !== 'utilization' && options.has(name) && !(section === 'rsc_defaults' && resourceHolds.has(name))
     const isData = set.name === 'instance_attributes' || section === 'nodes' ? author === 'agent' : !isOption
-    return isWritten && isData && authorOf(pair) !== 'agent' && !isKnown(section, set, pair) ? withLabel(pair, author) : pair
+    return isWritten && isData && authorOf(pair) !== 'agent' && !isKnown(section, set, pair)
+      ? withLabel(pair, author)
+      : pair
   }
   const visit = (section: string, one: Element): Element => ({
     ...one,
