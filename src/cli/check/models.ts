@@ -85,7 +85,7 @@ export async function checkModels(
   const mode: Mode = { options, quiet, checksExpectations, isDefaultRun: targets.length === 0 }
   const results = await exploreEach(explorable.models, explore, selection.scenarios.length, mode)
   if (typeof results === 'string') return refuse(results)
-  const played = playScenarios(selection.scenarios, { program: specs.program, machineOf }, options.spec)
+  const played = playScenarios(selection.scenarios, specs.program, machineOf, options.spec)
   if (options.json) printJson(results, played)
   else if (quiet && played.some(one => !one.ok)) process.stderr.write(scenariosText(played))
   const reports = writeReports(

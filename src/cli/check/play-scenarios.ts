@@ -8,10 +8,11 @@ import { specFolder } from '../../spec-loader/load.ts'
 /** Plays scenarios one after another. `spec` is the folder of the specs, if it is not the usual one. */
 export function playScenarios(
   scenarios: readonly TScenario[],
-  link: { readonly program: TProgram; readonly machineOf: (name: string) => AnyMachine },
-  spec: string | undefined,
+  program: TProgram,
+  machineOf: (name: string) => AnyMachine,
+  spec?: string,
 ): ScenarioResult[] {
   if (scenarios.length === 0) return []
   const ledger = readLedger(path.join(spec ?? specFolder(), 'evidence.json'))
-  return scenarios.map(one => runScenario(one, { ...link, warnsOfInvariants: warnsOfInvariants(ledger) }))
+  return scenarios.map(one => runScenario(one, { program, machineOf, warnsOfInvariants: warnsOfInvariants(ledger) }))
 }

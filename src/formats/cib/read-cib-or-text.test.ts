@@ -260,7 +260,7 @@ describe('pcs commands reach as far as real pcs lets them', () => {
   test.each([
     [['clone one', 'enable one-clone'], /one meta_attributes nvpair\(name=is-managed/, /target-role/],
     [['group add g one', 'manage g'], /target-role/, /is-managed/],
-    [['group add g two', 'unmanage g'], /two meta_attributes nvpair\(name=is-managed/, /g meta_attributes/],
+    [['group add g two', 'unmanage g'], /two meta_attributes nvpair\(name=is-managed/, /^g meta_attributes/m],
     [['constraint order one then two', 'clone two'], /then=two-clone/, /then=two\)/],
     [['group add g one', 'clone g', 'ungroup g'], /g-clone has one/, /group/],
     [['constraint order set one set two', 'constraint order delete two'], /ref\(id=one/, /ref\(id=two/],

@@ -45,7 +45,9 @@ export function hasLeaderSince(began: number, program: string): boolean {
   return (existsSync('/proc/self/stat') ? readdirSync('/proc') : []).some(pid => {
     const fields = /^\d+$/.test(pid) ? statFields(pid) : []
     const isCandidate = fields[3] === pid && (Number(fields[19]) + 1) * tickMs >= began
-    return isCandidate && readOptional(`/proc/${pid}/cmdline`)?.split('\0').includes(program) === true
+    const words = isCandidate && fields[0] !== 'Z' ? readOptional(`/proc/${pid}/cmdline`) : undefined
+    // A process has no arguments for a moment while it loads its program.
+    return words === '' || words?.split('\0').includes(program) === true
   })
 }
 
