@@ -186,3 +186,10 @@ test('mutate names a model that fails anyway', async () => {
   edit('<= 3', '<= 2')
   expect((await run('mutate', 'Tank', '--sample', '1')).stderr).toContain('Fills fails without any mutant')
 })
+
+test('a scenario that violates an invariant passes, but does not count as one without a violation', async () => {
+  const scenario = (model: string) =>
+    `scenario "${model}" on ${model} {\n  run Fill(amount: 3) at 1\n  expect 1.level == 3\n}\n`
+  const [row] = await project({ 'spec/tank.mu': tank + scenario('Fills') + scenario('Leaks') }).rows()
+  expect(row.checks.scenarios).toBe(1)
+})

@@ -47,6 +47,8 @@ interface Result {
   readonly unmet: readonly string[]
   /** The limit that has ended a search. */
   readonly limit?: string
+  /** A scenario has passed, although it violates an invariant. */
+  readonly warned?: boolean
 }
 
 export interface Observation extends Result {
@@ -151,7 +153,7 @@ function resultOf(check: Check, code: Instrumented, limits: Limits): Result {
       machineOf,
       warnsOfInvariants: check.warnsOfInvariants,
     })
-    if (played.ok) return passed
+    if (played.ok) return played.warning ? { ...passed, warned: true } : passed
     const { file, line, why, values } = played.failure
     const unmet = [`${file}:${line}: ${why}`, ...values.map(one => `${one.name}: ${one.value}`)]
     return { ...passed, verdict: 'violated', violated: [`line ${line}`], unmet }

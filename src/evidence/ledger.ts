@@ -119,9 +119,9 @@ export function readLedger(file: string): Ledger | string {
   return existsSync(file) ? parseLedger(readFileSync(file, 'utf8')) : empty
 }
 
-/** An unreadable file asks for nothing. `muster evidence` reports what is wrong with it. */
+/** A mistake in the file must not turn a check off. */
 export function warnsOfInvariants(ledger: Ledger | string): boolean {
-  return typeof ledger === 'string' || ledger.scenarioInvariants !== 'fail'
+  return typeof ledger !== 'string' && ledger.scenarioInvariants !== 'fail'
 }
 
 /** Changes the file as it is now, because measurements take long and another one may have ended meanwhile. */

@@ -120,7 +120,7 @@ export function rowOf(
     checks: {
       searches: searches.length,
       walks: walks.reduce((sum, { check }) => sum + (check.kind === 'walks' ? check.runs : 0), 0),
-      scenarios: scenarios.length,
+      scenarios: scenarios.filter(one => !one.seen.warned).length,
       deferred: deferred.length,
     },
     safety,

@@ -44,6 +44,7 @@ export async function* outcomesOf(
   const bases = basesIn(sources)
   const file = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
   const ledger = readLedger(file)
+  if (typeof ledger === 'string') yield { status: 'skipped', title: `${file}: ${ledger}` }
   for (const model of own.flatMap(one => one.models)) {
     const skipped = (why: string): Outcome => ({ status: 'skipped', title: `model ${model.name}: ${why}` })
     const walks = model.expect.verdict === undefined && typeof ledger !== 'string' ? walksIn(ledger, model) : []

@@ -46,6 +46,10 @@ scenario "two" on One {
 `
   expect(await tested(pool)).toEqual({ code: 0, text: expect.stringMatching(/warning/i) })
   expect((await tested(pool, { 'spec/evidence.json': '{ "scenarioInvariants": "fail" }' })).code).toBe(1)
+  expect(await tested(pool, { 'spec/evidence.json': '{ "scenarioInvariants": "Fail" }' })).toEqual({
+    code: 1,
+    text: expect.stringContaining('must be "warn" or "fail"'),
+  })
 })
 
 test('a trace that cannot be read does not pass for a rejected one', async () => {

@@ -1,4 +1,9 @@
-import { keepingTicketSettings } from '../../formats/cib/ticket-properties.ts'
+import {
+  keepingTicketSettings,
+  propertySet,
+  standbyProperty,
+  ticketsOnStandby,
+} from '../../formats/cib/ticket-properties.ts'
 import { element, updating } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element } from '../../formats/cib/xml.ts'
 import { isTrue } from '../blocks.ts'
@@ -15,12 +20,21 @@ export function withStandby(root: Element, node: string, on: boolean): Element {
   return on ? withPair(without, { ...pair, value: 'on' }, byCommand) : without
 }
 
+/** Pacemaker keeps the standby of a ticket in the status, so a replacement of the configuration neither sets nor ends it. */
+export function keepingTicketStandby(current: Element, given: Element): Element {
+  const held = ticketsOnStandby(current)
+  return [...ticketsOnStandby(given), ...held].reduce((root, ticket) => {
+    const value = held.includes(ticket) ? 'true' : null
+    return withPair(root, { section: 'crm_config', set: propertySet, name: standbyProperty(ticket), value })
+  }, given)
+}
+
 /**
  * Carries over to a replacement CIB any standby that was set by a command, and the settings of a floating ticket member. The files given
  * to `muster resources --replace` do not contain that state.
  */
 export function keepingStandby(current: Element, given: Element): Element {
-  let root = keepingTicketSettings(current, given)
+  let root = keepingTicketStandby(current, keepingTicketSettings(current, given))
   for (const node of nodesOf(current)) {
     const { id = '', uname = id } = node.attributes
     if (!standbyOf(node)?.attributes.id?.includes(byCommand) || standbyOf(findNode(root, uname))) continue

@@ -23,6 +23,8 @@ export type ValueSet = 'instance_attributes' | 'meta_attributes' | 'utilization'
 export interface Pair {
   readonly name: string
   readonly value: string | null
+  /** As with Pacemaker's tools, a new pair goes into the set with the usual id, even if its owner has another set. */
+  readonly inUsualSet?: boolean
 }
 
 /** A permanent node attribute, a cluster property or a default. */
@@ -71,7 +73,7 @@ export function withPair(root: Element, pair: SectionPair, label: string = pair.
     const found = sets.flatMap(set => set.children.filter(isPairNamed(name, pair.id)))
     if (found.length > 0 || value === null)
       return found.every(one => one.attributes.value === value) ? owner : assigned(owner, sets, pair)
-    const old = sets.find(set => idOf(set) === id) ?? (section === 'crm_config' && !setId ? undefined : sets[0])
+    const old = setId ? sets[0] : setForNewPair(root, sets, id, section === 'crm_config' || pair.inUsualSet)
     const set = old ?? element(kind, { id: setId || freshId(root, id, root) })
     const pairId = pair.id ?? freshId(root, `${set.attributes.id ?? id}-${label}`, root)
     const added = element('nvpair', { id: pairId, name, value })
@@ -100,15 +102,12 @@ export function ownValue({ children }: Element, kind: ValueSet, name: string): s
     ?.attributes.value
 }
 
-/**
- * Sets or deletes a pair in the sets of `owner`. A new pair goes into the set `id`, or else into the first set without a rule or
- * reference, or else into a new set named after `id`.
- */
+/** Sets or deletes a pair in the sets of `owner`. If none of them can take a new pair, it goes into a new set named after `id`. */
 function withOwnPair(
   root: Element,
   owner: Element,
   { kind, id }: { readonly kind: string; readonly id: string },
-  { name, value }: Pair,
+  { name, value, inUsualSet }: Pair,
 ): Element {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: XML cannot hold them
   if (/[\x00-\x08\v\f\x0e-\x1f]/.test(name + value)) throw new WrongRequest('a CIB cannot hold control characters')
@@ -126,10 +125,17 @@ function withOwnPair(
     )
   if (holders.length > 0 || value === null) return assigned(owner, holders, { name, value })
   const { element } = elementsAt(root)
-  const old = sets.find(set => isPlain(set) && idOf(set) === id) ?? sets.find(isPlain)
+  const old = setForNewPair(root, sets.filter(isPlain), id, inUsualSet)
   const set = old ?? element(kind, { id: freshId(root, id) })
   const pair = element('nvpair', { id: freshId(root, `${idOf(set)}-${name}`), name, value })
   return withChild(owner, old, withChild(set, undefined, pair))
+}
+
+/** The set with the usual id, or else the first that no other element shares through an id-ref. */
+function setForNewPair(root: Element, sets: readonly Element[], usual: string, onlyUsual = false): Element | undefined {
+  const refersTo = (id: string, one: Element): boolean =>
+    one.attributes['id-ref'] === id || one.children.some(child => refersTo(id, child))
+  return sets.find(set => idOf(set) === usual) ?? sets.find(set => !onlyUsual && !refersTo(idOf(set), root))
 }
 
 /** Changes or deletes the pair in those of these sets that contain it. */

@@ -1,5 +1,6 @@
 import { element, printVerbatim } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
+import { keepingTicketStandby } from '../../policy/edits/standby.ts'
 import { epochOfPatch, parsed, patched, patchSummary } from '../resources/cib/changes.ts'
 import {
   created,
@@ -14,6 +15,7 @@ import {
   standbyChanges,
   upgraded,
 } from './cib-operations.ts'
+import { refuseRemoval } from './crm-node.ts'
 import { exit, ToolError } from './exit.ts'
 import { defineTool, type LiveCluster, lastOf, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
 import { select } from './xpath.ts'
@@ -41,7 +43,13 @@ const options = {
   implied: '-l --local -s --sync-call',
 }
 
-const operations = { replace: replaced, create: created, modify: modified, delete: deleted }
+const operations = {
+  replace: (root: Element, given: Element, selection: Selection): Element =>
+    keepingTicketStandby(root, replaced(root, given, selection)),
+  create: created,
+  modify: modified,
+  delete: deleted,
+}
 
 export const cibadmin: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
@@ -76,6 +84,7 @@ export const cibadmin: Tool = defineTool(options, async (call, target) => {
     refuseDeletionInStatus(target.verbatim({ status: true }), element(''), selection, command === 'deleteAll')
     const change = (root: Element): Element =>
       command === 'delete' ? deleted(root, element(''), selection) : deletedAll(root, xpath)
+    refuseDeletionOfNode(change, target)
     return cluster.edit({ summary: `delete ${xpath}`, change })
   }
   if (command === 'deleteAll') throw new ToolError(exit.usage, '--delete-all needs --xpath')
@@ -87,7 +96,10 @@ export const cibadmin: Tool = defineTool(options, async (call, target) => {
   const given = parsed(text)
   if ('error' in given) throw new ToolError(exit.badConfiguration, given.error)
   if (command === 'patch') return patch(given, target, cluster)
-  if (command === 'delete') refuseDeletionInStatus(target.verbatim({ status: true }), given, selection, false)
+  if (command === 'delete') {
+    refuseDeletionInStatus(target.verbatim({ status: true }), given, selection, false)
+    refuseDeletionOfNode(root => deleted(root, given, selection), target)
+  }
   const operation = command === 'modify' && 'allowCreate' in flags ? modifiedOrCreated : operations[command]
   const output = await cluster.edit({
     summary: `${command} ${given.attributes.id ?? flags.scope ?? given.name}`,
@@ -106,6 +118,16 @@ function requireNodes(given: Element, target: Target): void {
       exit.unimplemented,
       `no node with the id ${lost.attributes.id} was created: add it to corosync.conf, and run muster reload`,
     )
+}
+
+/** A node of corosync.conf would return at once, without its attributes. */
+function refuseDeletionOfNode(change: (root: Element) => Element, target: Target): void {
+  const idsIn = (root: Element): readonly (string | undefined)[] =>
+    select(root, '/cib/configuration/nodes/node').map(one => one.attributes.id)
+  const root = target.configuration()
+  const left = idsIn(change(root))
+  const gone = idsIn(root).filter(id => !left.includes(id))
+  for (const id of gone) refuseRemoval(target.cluster().nodes.find(one => String(one.id) === id))
 }
 
 function pathOf(scope = 'all'): string {

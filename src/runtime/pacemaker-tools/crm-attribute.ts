@@ -89,7 +89,7 @@ async function run(command: Command | undefined, flags: Flags, target: Target): 
   if ('utilization' in flags)
     await cluster.edit({
       summary: `set utilization ${name} of ${node}`,
-      change: root => withNodeUtilization(root, node ?? '', { name, value }),
+      change: root => withNodeUtilization(root, node ?? '', { name, value, inUsualSet: true }),
     })
   else await cluster.setPermanent({ section, node, set, id, name, value })
   if (value !== null || !found[0] || 'quiet' in flags) return ''

@@ -50,8 +50,12 @@ export const crmNode: Tool = defineTool(options, (call, target) => {
 /** A reload of corosync.conf drops a node from the CIB. This call follows that step in scripts, and confirms it. */
 function remove(given: string, force: boolean, nodes: readonly ClusterNode[]): string {
   if (!force) throw new ToolError(exit.usage, 'removing a node is dangerous, so it needs --force')
-  const node = nodes.find(one => one.name.toLowerCase() === given.toLowerCase() || String(one.id) === given)
-  if (!node) return ''
+  refuseRemoval(nodes.find(one => one.name.toLowerCase() === given.toLowerCase() || String(one.id) === given))
+  return ''
+}
+
+export function refuseRemoval(node: ClusterNode | undefined): void {
+  if (!node) return
   const way = 'stop it, delete it from corosync.conf on all nodes, and run muster reload'
   throw new ToolError(exit.unsafe, `${node.name} is still a node of the cluster: ${way}`)
 }

@@ -57,7 +57,8 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
     throw new ToolError(exit.usage, `--lifetime: ${flags.lifetime} is not a duration of ISO 8601, such as PT30M`)
   if (flags.outputAs === 'xml' && !hasNoXmlContent.includes(command))
     throw new ToolError(exit.unimplemented, '--output-as=xml is supported only for changes')
-  const [, resource, instance] = /^(.*?)(?::(\d+))?$/s.exec(flags.resource ?? '')?.map(part => part || undefined) ?? []
+  // An empty name is a name too. Without one, a cleanup applies to all resources.
+  const [, resource, instance] = flags.resource === undefined ? [] : (/^(.*?)(?::(\d+))?$/s.exec(flags.resource) ?? [])
   if (resource !== undefined && (command !== 'remove' || instance !== undefined)) requireResource(resource, target)
   if (resource !== undefined && instance !== undefined) checkInstance(resource, Number(instance), command, target)
   const node = flags.node === undefined ? undefined : findNode(target.configuration(), flags.node)?.attributes.uname

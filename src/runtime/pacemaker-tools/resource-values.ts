@@ -105,7 +105,9 @@ async function setOwnValue(resource: string, kind: ValueSet, { name, value }: Pa
   const { edit, author } = target.cluster()
   await edit({
     summary,
-    change: asChange(root => asWrittenBy(author, root, withValue(root, resource, kind, { name, value }))),
+    change: asChange(root =>
+      asWrittenBy(author, root, withValue(root, resource, kind, { name, value, inUsualSet: true })),
+    ),
   })
   const after = stored()
   if (!after) return before ? `Deleted '${resource}' option: id=${before.id} name=${name}\n` : ''

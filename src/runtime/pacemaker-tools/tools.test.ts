@@ -58,6 +58,8 @@ test.each([
   ['crm_resource --restart -r r:1', 2, ''],
   ['crm_resource -B -r r:1 -H alpha', 2, ''],
   ['crm_resource --locate -r c:1', 105, ''],
+  ['crm_resource -C --resource=', 105, ''],
+  ['crm_resource -R -r :1', 105, ''],
 ])('with CIB_file, %s exits with %i', async (line, code, stdout) => {
   expect(await run(line)).toMatchObject({ code, stdout })
 })
