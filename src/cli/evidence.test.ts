@@ -188,8 +188,9 @@ test('mutate names a model that fails anyway', async () => {
 })
 
 test('a scenario that violates an invariant passes, but does not count as one without a violation', async () => {
+  const low = 'model Low of Fills { world { operator Fill(amount in { 0 }) at any node } always low: 1.level < 3 }\n'
   const scenario = (model: string) =>
     `scenario "${model}" on ${model} {\n  run Fill(amount: 3) at 1\n  expect 1.level == 3\n}\n`
-  const [row] = await project({ 'spec/tank.mu': tank + scenario('Fills') + scenario('Leaks') }).rows()
+  const [row] = await project({ 'spec/tank.mu': `${tank}${low}${scenario('Fills')}${scenario('Low')}` }).rows()
   expect(row.checks.scenarios).toBe(1)
 })
