@@ -1,6 +1,6 @@
 /* Runs the scenarios, the tests of commands and the live suites of the previous release, unchanged, on today's product. */
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { runScenario } from '../../../src/simulate/scenario.ts'
@@ -25,6 +25,8 @@ export async function previousRelease(): Promise<SuiteResult> {
     const play = parts[name]
     if (!play) throw new Error(`MUSTER_PARTS has ${name}; there are ${Object.keys(parts).join(', ')}`)
     const folder = mkdtempSync(path.join(tmpdir(), 'muster-previous-'))
+    // Some daemons and commands run as another user.
+    chmodSync(folder, 0o755)
     all.push(await play(folder).finally(() => process.env.MUSTER_KEEP || rmSync(folder, { recursive: true })))
   }
   const reasonOf = (name: string): string | undefined => excuses.find(([pattern]) => pattern.test(name))?.[1]
