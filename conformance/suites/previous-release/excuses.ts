@@ -8,4 +8,8 @@ export const excuses: readonly (readonly [name: RegExp, reason: string])[] = [
     /^scenario "a registry's owner times its lease/,
     'It expects that an owner ignores a rival until its next heartbeat, which kept a resumed site running beside the new owner.',
   ],
+  [
+    /^tickets-live: clock_steps$/,
+    'It waits for the old wording of a log line. A member now logs a step of the clock in the same words as a node.',
+  ],
 ]
