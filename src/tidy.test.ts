@@ -91,7 +91,7 @@ const mayImport: Record<string, readonly string[]> = {
   project: ['spec-loader', 'emit'],
   'conformance/checker': anything,
   'conformance/lab': [...anything, 'conformance/checker'],
-  'conformance/suites': [...anything, 'testing', 'conformance/checker', 'conformance/lab'],
+  'conformance/suites': [...anything, 'testing', 'cli', 'conformance/checker', 'conformance/lab'],
   conformance: ['spec-loader', 'conformance/suites'],
   bench: [...anything, 'conformance/checker', 'conformance/suites'],
   cli: [...anything, 'conformance/checker'],

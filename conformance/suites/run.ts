@@ -18,6 +18,7 @@ import { corosyncIpc } from './corosync-ipc/suite.ts'
 import { openCorpus, outsideFolder } from './corpus.ts'
 import { debianIncidents } from './debian-incidents/suite.ts'
 import { explain } from './explain/suite.ts'
+import { explanations } from './explanations/suite.ts'
 import { failovers, failoversLive } from './failovers/suite.ts'
 import { findings } from './findings/suite.ts'
 import { guests } from './guests/suite.ts'
@@ -121,6 +122,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'simulation-mutants': simulationMutants,
   verdicts: correctRuns,
   'verdicts-mutants': faultyRuns,
+  explanations,
   'policy-random': policyRandom,
   'policy-tables': policyTables,
   'tool-states': toolStates,

@@ -125,7 +125,8 @@ async function explain(
   const found =
     configuration && now.length === 0
       ? ''
-      : reportDiagnosis(incident, options.verbose === true, { files: names, isPartial }) + placementText(statuses)
+      : reportDiagnosis(incident, options.verbose === true, { files: names, isPartial, warnings: traces?.warnings }) +
+        placementText(statuses)
   const isRoutine = found === '' && isAllRead && logs.some(one => hasLogLines(logFileOf(one).file))
   const report = isRoutine ? reportRoutine() : found
   const text = configuration

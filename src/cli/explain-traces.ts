@@ -4,11 +4,13 @@ import { utcText } from '../trace/rechecks.ts'
 import type { Stored } from './conform/recordings.ts'
 import type { Verdict } from './conform/stored.ts'
 import { replayHistory } from './replay-history.ts'
+import { warningsOf } from './trace-warnings.ts'
 
 export interface TraceAnswer {
   readonly verdicts: readonly Verdict[]
   readonly text: string
   readonly account?: Account
+  readonly warnings?: readonly string[]
 }
 
 const mostGaps = 5
@@ -24,7 +26,7 @@ export async function explainTraces(stored: Stored): Promise<TraceAnswer> {
     ...partial,
     '`muster conform` gives the details, and names what was not checked.',
   ]
-  return { verdicts, account, text: `Trace: ${lines.join('\n       ')}` }
+  return { verdicts, account, warnings: warningsOf(account, verdicts), text: `Trace: ${lines.join('\n       ')}` }
 }
 
 function linesOf(verdict: Verdict, { history }: Account): string[] {

@@ -18,6 +18,7 @@ import { utcText } from '../trace/rechecks.ts'
 import type { Recording } from './conform/recordings.ts'
 import type { Verdict } from './conform/stored.ts'
 import { type HistoryOptions, type Replayed, replayHistory, ringsApart, withoutEvidence } from './replay-history.ts'
+import { warningsOf } from './trace-warnings.ts'
 
 export interface Drawing {
   readonly format: 'html' | 'shiviz' | 'mermaid'
@@ -79,7 +80,11 @@ export async function pageOf(
   })
   const worst =
     verdicts.find(one => one.judgement === 'rejected') ?? verdicts.find(one => one.judgement === 'undetermined')
-  const verdict = { judgement: worst?.judgement ?? 'accepted', text: verdictText(account, verdicts, worst) }
+  const verdict = {
+    judgement: worst?.judgement ?? 'accepted',
+    text: verdictText(account, verdicts, worst),
+    warnings: warningsOf(account, verdicts),
+  }
   const chart = { verdict, diagrams, tracks: tracksOf(account, rejectedOf(history, worst)) }
   const { from } = chart.tracks
   const cut =
@@ -117,8 +122,10 @@ function rejectedOf(history: History, verdict: Verdict | undefined): Rejected | 
   if (verdict?.judgement !== 'rejected') return undefined
   const { node, time, why } = verdict.rejection
   const by = history.machines.find(one => one.recording === verdict.recording && one.id === node)?.key
+  // The history has the same moment on the common time base.
+  const [entry] = [...history.all('rejection', by), ...history.all('halt', by)].sort((a, b) => a.at - b.at)
   return {
-    at: time,
+    at: by && entry ? entry.at : time,
     by,
     text: `a step${by ? ` of ${history.nameOf(by)}` : ''} was rejected: ${why.length > 200 ? `${why.slice(0, 200)}…` : why}`,
   }

@@ -1,5 +1,5 @@
 import type { Account } from '../history/incidents.ts'
-import { lacksText } from '../history/words.ts'
+import { clocksText, lacksText } from '../history/words.ts'
 import { duration } from './duration.ts'
 import { type Fact, isMarker } from './facts/fact.ts'
 import { type Present, presentFacts } from './facts/present.ts'
@@ -18,7 +18,7 @@ import { type Checked, check } from './state/claims.ts'
 import { outagesIn } from './state/outages.ts'
 import { State } from './state/state.ts'
 import { ringTellers, type Teller } from './tellers.ts'
-import type { Statement } from './told.ts'
+import { isOfTrace, type Statement } from './told.ts'
 
 /** The history of a cluster and its incidents. The field `incident` in JSON has this form. */
 export interface Diagnosis {
@@ -40,6 +40,8 @@ export interface Diagnosis {
   readonly notes: readonly string[]
   /** Names the traces that are missing or end early, as a clause. */
   readonly missingTraces?: string
+  /** Says which clocks of the traced nodes differed. */
+  readonly clocks?: string
   /** The number of earlier events that were dropped from very long logs. */
   readonly dropped: number
 }
@@ -63,11 +65,12 @@ export function diagnose(
   const traced = withTraces([...logged, ...endsOfLostNodes(idle, logged)], account)
   const { facts, ids, offsets } = timelineOf(traced.facts, presentFacts(present))
   const state = new State(facts)
-  const outages = outagesIn(state)
+  const outages = outagesIn(state).filter(one => !isOfTrace(one.since))
   const { incidents, unexplained } = incidentsIn(state, outages)
   const narrated = incidents.map(one => answerOf(one, state))
   const answers = account ? withIncidents(narrated, account, state, traced.toldOf) : narrated
   const hostOf = ({ node, known, logs }: Teller) => logs[0]?.host ?? (known ? ids.get(node) : undefined)
+  const clocks = account && clocksText(account.history)
   const gravest = incidents[0]?.path[0].period
   const advice = answers.flatMap(({ todo }) => todo)
   const causes = incidents
@@ -94,6 +97,7 @@ export function diagnose(
       ),
     ],
     ...(account?.lacks.length && { missingTraces: lacksText(account.lacks) }),
+    ...(clocks && { clocks }),
     dropped: files.reduce((sum, file) => sum + file.dropped, unexplained),
   }
 }

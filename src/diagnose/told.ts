@@ -15,3 +15,10 @@ export interface Statement {
 export function placeOf({ file, line }: Told): string {
   return `${file}:${line}`
 }
+
+/** A citation of a trace has this before the name of the node, and the index of the event as its line. */
+export const ofTrace = 'trace of '
+
+export function isOfTrace({ told }: { readonly told: Told }): boolean {
+  return told.file.startsWith(ofTrace)
+}

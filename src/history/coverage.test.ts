@@ -35,14 +35,10 @@ test.each([
   [
     'before the ring has lost the node',
     35_000,
-    /^At \S+ node-2 fell silent.*; web was down for at least [45]\.\d s, until the traces end\.$/,
+    /^At \S+ node-2 fell silent\. web had not started again when the traces end, [45]\.\d s after node-2 fell silent\.$/,
   ],
-  ['before the start has ended', -20, /fenced node-2; web was down for at least \d\.\d s, until the traces end\.$/],
-  [
-    'before the fencing has ended',
-    -55,
-    /node-2 fell silent.*; web was down for at least \d\.\d s, until the traces end\.$/,
-  ],
+  ['before the start has ended', -20, /fenced node-2\. web had not started again when the traces end, \d\.\d s after/],
+  ['before the fencing has ended', -55, /crash\)\. web had not started again when the traces end, \d\.\d s after/],
 ])('an outage lasts at the end of a window that ends %s', async (_, time, sentence) => {
   const [whole] = (await accountOf(['crash'])).outages
   const account = await accountOf(['crash'], { until: time > 0 ? time : whole.until + time })
@@ -69,22 +65,23 @@ test.each([
   [['truncated'], 'the trace of node-2 ends at 00:00:24'],
 ])('the outage of a node without a whole trace has an upper bound, in %s', async (stores, lack) => {
   const account = await accountOf(stores)
-  expect(sentencesOf(account)[0]).toMatch(new RegExp(`was down for at most \\d\\.\\d s; ${lack}\\.$`))
+  expect(sentencesOf(account)[0]).toMatch(/was down for at most \d\.\d s\.$/)
   expect(textOf(account)).not.toMatch(/power loss/)
   expect(textOf(account)).toContain(`Do:    Add the missing traces if they exist: ${lack}.`)
 })
 
-test('whole traces give an exact length, and name the end of a trace', async () => {
+test('whole traces name the end of a trace, and give a bound because a resource may outlive its daemon', async () => {
   const text = textOf(await accountOf(['crash']))
-  expect(text).toMatch(/was down for \d\.\d s\. .*The trace of node-2 ends without a stop/s)
-  expect(text).not.toMatch(/at most|at least|missing/)
+  expect(text).toMatch(/was down for at most \d\.\d s\. .*The trace of node-2 ends without a stop/s)
+  expect(text).not.toMatch(/at least|missing/)
 })
 
 test('a minority does not know what became of the resources of the others', async () => {
   const account = await accountOf(['alone/1'])
   expect(sentencesOf(account)[0]).toMatch(
-    /; web was last seen on node-2, and the traces do not show where it ran afterwards; there is no trace of node-2 and node-3\.$/,
+    /\. web was last seen on node-2, and the traces do not show where it ran afterwards\.$/,
   )
+  expect(textOf(account)).toContain('there is no trace of node-2 and node-3')
   expect(textOf(account)).toContain('Over:  The traces do not tell.')
   expect(tracksOf(account).incidents[0].outages[0].slice(1, 3)).toEqual(['node-2 → unknown', 'an unknown time'])
 })
@@ -101,5 +98,5 @@ test('the move of a fence device is no outage and no recovery', async () => {
   const replay = await replayed([at('spare')])
   expect(tracksOf(replay.account).incidents.map(one => one.severity)).toEqual(['fault'])
   expect(textOf(replay.account)).not.toMatch(/(?<!fence device )power was started|Over:.*power/)
-  expect(await pageOf('', replay)).toMatch(/What:<\/b>.*no resource was down.*Why:<\/b>.*Over:<\/b>/)
+  expect(await pageOf('', replay)).toMatch(/What:<\/b>.*No resource was down.*Why:<\/b>.*Over:<\/b>/)
 })

@@ -1,7 +1,7 @@
 /*
  * The typed history of a cluster, as the replay of its traces shows it. `observer` turns steps into entries, `history` joins those of
  * all recordings, `services` turns them into periods, `coverage` finds what they lack, and `outages` and `incidents` draw the conclusions.
- * Times are milliseconds, by the system clock of the node that recorded them.
+ * Times are milliseconds on the common `timebase`, and `moments` says when each event happened.
  */
 
 /** Identifies a machine among all recordings, whose node ids may coincide. */
@@ -54,18 +54,19 @@ interface Bodies {
     readonly instance: number | null
     readonly role: Role
     readonly cause: 'action' | 'found' | 'fenced'
+    /** The role has changed unseen, at some time after this. */
+    readonly since?: number | undefined
   }
-  /** A monitor is listed only if it fails. `lastGood` is then the time of its last success. */
+  /** A monitor is listed only if it fails. */
   action: {
     readonly node: Key
     readonly resource: string
     readonly task: string
-    readonly lastGood?: number | undefined
     readonly reasons: readonly string[]
     /** The configuration asks for the resource to stop. */
     readonly isIntended: boolean
-    /** A failed monitor has found it stopped. */
-    isStopped?: boolean
+    /** The agent's exit code, if it has ended by itself. */
+    code?: number | undefined
     /** The agent's own reason for a failure. */
     exitReason?: string | undefined
     until: number
@@ -88,12 +89,13 @@ interface Bodies {
     until: number
     result: 'pending' | 'done' | 'failed'
   }
-  /** The ring has learnt the result of a fencing. */
+  /** The result of a fencing. It has the time of the device's answer if that is recorded. The ring has `learnt` it later. */
   fencing: {
     readonly node: Key
     readonly executor: Key
     means: 'device' | 'watchdog' | 'operator'
     readonly isDone: boolean
+    readonly learnt?: number
   }
   /** The ticket in the CIB of the recorder's ring. */
   ticket: { readonly ticket: string; readonly state: 'granted' | 'standby' | 'revoked' | 'expired' }
@@ -103,11 +105,19 @@ interface Bodies {
     renewed: number
     until: number
     ending?: 'expired' | 'relinquished'
-    /** The members that sent nothing in the second half of the last lease, and the last message of any of them. */
-    unheard?: { readonly members: readonly Key[]; readonly since: number }
+    /** The members that sent nothing in the second half of the last lease, their last message, and the first one to them after it. */
+    unheard?: { readonly members: readonly Key[]; readonly since: number; readonly asked?: number | undefined }
   }
   parent: { readonly node: Key; readonly parent: Key | undefined }
   cib: { readonly epoch: number }
+  /** The node was given this command, by an operator or by a program. */
+  command: { readonly node: Key; readonly text: string }
+  /** The recorder has started without its state. It has a CIB again when it is `restored`. */
+  'state-lost': { readonly why: string; restored?: number }
+  /** A monitor has found a resource promoted beside as many as may be. */
+  'second-primary': { readonly resource: string; readonly others: readonly Key[] }
+  /** The recorder's clock has stood still, so its events in this period may be up to `ms` later. */
+  uncertain: { readonly ms: number; until: number }
   stall: { readonly until: number }
   'slow-save': { readonly until: number }
   gap: { readonly until: number; readonly why: string }

@@ -41,7 +41,7 @@ async function accountOf(stores, options = {}) {
   return account
 }
 
-const sentencesOf = account => account.incidents.map(one => summaryOf(account, one).sentence)
+const sentencesOf = account => account.incidents.map(one => summaryOf(account, one).headline)
 
 test('a healthy cluster has no incident', async () => {
   expect(await accountOf(['idle'])).toMatchObject({ incidents: [], outages: [] })
@@ -56,7 +56,7 @@ test.each([
   const account = await accountOf(stores, options)
   expect(sentencesOf(account)).toEqual([
     expect.stringMatching(
-      /^At 00:10:(18|19|20) node-2 fell silent.*, and node-\d fenced node-2; web moved from node-2 to node-\d and was down for (at most )?\d\.\d s(; there is no trace of node-2)?\.$/,
+      /^At 00:10:(18|19|20) node-2 fell silent.*\. node-\d fenced node-2, and web moved from node-2 to node-\d\. web was down for at most \d\.\d s\.$/,
     ),
   ])
   const [{ from, until, phases }] = account.outages
@@ -74,7 +74,7 @@ test('a loss that has ended is not the cause of a later fencing', async () => {
 
 test('each partition has a status of its own', async () => {
   const account = await accountOf(['split'])
-  expect(sentencesOf(account)[0]).toMatch(/node-1 was cut off from node-2 and node-3, and node-1 lost quorum/)
+  expect(sentencesOf(account)[0]).toMatch(/node-1 was cut off from node-2 and node-3\. node-1 lost quorum/)
   const { cluster } = tracksOf(account)
   const states = at => statusAt(cluster, at).map(({ quorate, nodes }) => [quorate, ...nodes.map(([, state]) => state)])
   expect(states(31_000)).toEqual([[true, 'online', 'online', 'online']])

@@ -1,6 +1,7 @@
 import { groupedBy, listed } from '../core/lists.ts'
 import type { Entry, Key, Kind, Machine, Period, Recorded, Resource } from './entries.ts'
 import { latestAt, union, within, without } from './periods.ts'
+import type { Skew } from './timebase.ts'
 
 /** A member writes its grant to the CIB of its site within this time. */
 const grantMs = 5000
@@ -12,6 +13,8 @@ export class History implements Period {
   readonly machines: readonly Machine[]
   readonly resources: readonly Resource[]
   readonly notes: readonly string[]
+  /** The errors of the machines' system clocks. It is empty if they agree. */
+  readonly skews: readonly Skew[]
   readonly from: number
   readonly until: number
   /** The names of the recordings that are rings. */
@@ -23,7 +26,8 @@ export class History implements Period {
   /** The ring of each ticket member whose grants a ring shows. */
   readonly #ringOf = new Map<Key, string>()
 
-  constructor(parts: readonly Recorded[]) {
+  constructor(parts: readonly Recorded[], skews: readonly Skew[] = []) {
+    this.skews = skews
     // The replay of a recording resumes after a halt, and may then know fewer names.
     const machines = parts.flatMap(one => one.machines).sort((a, b) => Number(isNamed(a)) - Number(isNamed(b)))
     this.#byKey = new Map(machines.map(one => [one.key, one]))
@@ -98,6 +102,12 @@ export class History implements Period {
   /** Whether the machine's own trace covers a moment. */
   isTraced(key: Key, at: number): boolean {
     return (latestAt(this.all('traced', key), at)?.until ?? -1) >= at
+  }
+
+  /** By how much an event that a machine has recorded at this time may have been later. */
+  slackAt(key: Key, at: number): number {
+    const period = latestAt(this.all('uncertain', key), at)
+    return period && period.until >= at ? period.ms : 0
   }
 
   #namesakes({ name }: Machine): number {

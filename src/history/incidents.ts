@@ -1,16 +1,26 @@
+import { commandOf } from './commands.ts'
 import { hasLeftCleanly, type Lack, lacksOf, toleranceMs } from './coverage.ts'
 import type { Entry, Key, Period } from './entries.ts'
-import type { History } from './history.ts'
+import { type History, isOfTicket } from './history.ts'
+import type { Moment } from './moments.ts'
 import { type Outage, outagesOf } from './outages.ts'
-import { overlapping, within } from './periods.ts'
+import { latestAt, overlapping, within } from './periods.ts'
 import { type Service, servicesOf } from './services.ts'
 
-export type Fault = Entry<'lost' | 'action' | 'lease' | 'ticket' | 'fencing' | 'stall' | 'slow-save' | 'halt'>
+/** These entries are faults whatever else has happened. */
+const faultKinds = ['fencing', 'stall', 'slow-save', 'halt', 'state-lost', 'second-primary'] as const
+
+/** A `traced` entry is a fault if the daemon has started again without a stop, and no other node has noticed. */
+export type Fault = Entry<
+  'lost' | 'action' | 'lease' | 'ticket' | 'fence-call' | 'traced' | (typeof faultKinds)[number]
+>
 
 /** Faults and outages that overlap or follow each other closely. Without a fault, it is a planned change that caused an outage. */
 export interface Incident extends Period {
   readonly faults: readonly Fault[]
   readonly outages: readonly Outage[]
+  /** The command with which it began. */
+  readonly command?: Entry<'command'>
 }
 
 /** A history with its conclusions. */
@@ -30,6 +40,8 @@ const slackMs = 1000
 /** A long outage would otherwise absorb every later fault. */
 const longestLinkMs = 120_000
 const shutdownMs = 30 * 60_000
+/** The others notice a restart within this time. */
+const rejoinMs = 10_000
 
 /** `since` selects the incidents that had not ended by then. */
 export function accountOf(history: History, since: number = history.from): Account {
@@ -64,7 +76,10 @@ export function accountOf(history: History, since: number = history.from): Accou
     lacks: [...lacksOf(history), ...[...kept].flatMap(one => one.lacks)],
     services,
     outages: outages.filter(one => kept.has(one)),
-    incidents: real.map(({ link, ...one }) => one),
+    incidents: real.map(({ link, ...one }) => {
+      const command = commandOf(history, one)
+      return command ? { ...one, command, from: Math.min(one.from, command.at) } : one
+    }),
   }
 }
 
@@ -86,14 +101,31 @@ export function isGrave({ faults, outages }: Incident): boolean {
   return faults.some(({ kind }) => kind !== 'stall' && kind !== 'slow-save') || outages.some(one => !one.isOrderly)
 }
 
+export function faultsIn<K extends Fault['kind']>({ faults }: Incident, kind: K): Entry<K>[] {
+  return (faults as readonly Entry[]).filter((one): one is Entry<K> => one.kind === kind)
+}
+
 function faultsOf(history: History): Fault[] {
   return [
     ...history.all('lost').filter(one => !hasLeftCleanly(history, one)),
     ...history.all('action').filter(one => one.result === 'failed'),
     ...history.all('lease').filter(one => one.ending === 'expired' || (!one.ending && hasLapsed(history, one))),
     ...history.all('ticket').filter(one => one.state === 'expired'),
-    ...(['fencing', 'stall', 'slow-save', 'halt'] as const).flatMap((kind): readonly Fault[] => history.all(kind)),
+    ...history.all('fence-call').filter(one => one.result === 'failed' && !hasResult(history, one)),
+    ...history.all('traced').filter(one => hasCrashedUnseen(history, one)),
+    ...faultKinds.flatMap((kind): readonly Fault[] => history.all(kind)),
   ]
+}
+
+function hasResult(history: History, { node, at, until }: Entry<'fence-call'>): boolean {
+  return within(history.all('fencing', node), at, until + longestLinkMs).length > 0
+}
+
+function hasCrashedUnseen(history: History, { by, until, isStopped }: Entry<'traced'>): boolean {
+  const next = within(history.all('traced', by), until + 1, history.until)[0]
+  if (isStopped || !next?.isStart || isOfTicket(history.machine(by))) return false
+  const kinds = ['lost', 'halt', 'fencing', 'fence-call'] as const
+  return kinds.every(kind => within(history.all(kind, by), until - toleranceMs, next.at + rejoinMs).length === 0)
 }
 
 /** Whether a lease whose trace ends was the last one. The CIB of its site shows if the member kept renewing it. */
@@ -107,8 +139,17 @@ function hasLapsed(history: History, lease: Entry<'lease'>): boolean {
   return next !== undefined && (!end || (end.state === 'expired' && end.at <= lease.until + toleranceMs))
 }
 
+/** When the owner of a lease fell silent, if the lease has no recorded end: after its last sign, and before the next lease. */
+export function silenceOf(history: History, lease: Entry<'lease'>): Moment {
+  const from = lastSignOf(history, lease)
+  const life = latestAt(history.all('traced', lease.by), from)
+  const end = Math.min(lease.until, successorOf(history, lease)?.at ?? history.until)
+  // A member that is idle takes no step, so the end of its trace is only the earliest time.
+  return { from: Math.min(end, Math.max(from, life?.until ?? from)), until: end }
+}
+
 /** The last renewal of a lease. A manual ticket has none, so the end of its owner's trace stands in. */
-export function lastSignOf(history: History, lease: Entry<'lease'>): number {
+function lastSignOf(history: History, lease: Entry<'lease'>): number {
   const next = Number.isFinite(lease.until) ? undefined : successorOf(history, lease)
   return next ? (silentSince(history, lease.by, next.at) ?? next.at - 1) : lease.renewed
 }
@@ -126,10 +167,14 @@ function periodOf(history: History, fault: Fault): Period {
       const contacts = within(history.all('contact', fault.node), at, at + longestLinkMs)
       const back = contacts.find(one => one.by === fault.by)?.at ?? at + longestLinkMs
       const fenced = within(history.all('fencing', fault.node), fault.since, back)[0]
-      return { from: fault.since, until: Math.max(at, fenced?.at ?? at) }
+      return { from: fault.since, until: Math.max(at, fenced?.learnt ?? at) }
     }
     case 'fencing':
-      return { from: fencingBegan(history, fault), until: at }
+      return { from: fencingBegan(history, fault), until: fault.learnt ?? at }
+    case 'traced':
+      return { from: fault.until, until: fault.until }
+    case 'state-lost':
+      return { from: at, until: fault.restored ?? at }
     case 'lease':
       return {
         from: lastSignOf(history, fault),

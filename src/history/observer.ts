@@ -1,6 +1,7 @@
 import type { Named, NodeId } from '../core/machine.ts'
 import type { Body, Entry, Key, Machine, Recorded, Resource } from './entries.ts'
 import { eachSignal, type Journal, type Step, type Watcher } from './step.ts'
+import { watchCommands } from './watch-commands.ts'
 import { watchFencing } from './watch-fencing.ts'
 import { watchMembers } from './watch-members.ts'
 import { watchResources } from './watch-resources.ts'
@@ -10,6 +11,7 @@ interface Life {
   readonly stretch: object
   readonly traced: Entry<'traced'>
   saveBegan?: number | undefined
+  uncertain?: Entry<'uncertain'>
 }
 
 const maxEntries = 500_000
@@ -24,6 +26,7 @@ export class Observer implements Journal {
   readonly #resources = new Map<string, Resource>()
   readonly #lives = new Map<NodeId, Life>()
   readonly #entries: Entry[] = []
+  readonly #fencings = new Map<Key, Entry<'fencing'>>()
   readonly #notes = new Set<string>()
   readonly #watchers: readonly Watcher[]
   readonly #handlers = new Map<string, Watcher['signals'][string][]>()
@@ -33,6 +36,7 @@ export class Observer implements Journal {
     this.#watchers = [
       watchMembers(this),
       watchFencing(this),
+      watchCommands(this),
       watchResources(this, one => this.#resources.set(one.name, { ...one, recording })),
       watchTickets(this, recording),
     ]
@@ -41,6 +45,8 @@ export class Observer implements Journal {
   }
 
   readonly keyOf = (id: NodeId): Key => this.machine(id).key
+
+  readonly fencingOf = (id: NodeId): Entry<'fencing'> | undefined => this.#fencings.get(this.keyOf(id))
 
   machine(id: NodeId): Machine {
     const recording = this.#recording
@@ -58,6 +64,7 @@ export class Observer implements Journal {
   add<B extends Body>({ node, index, time }: Step, body: B, at: number = time): Entry<B['kind']> {
     const entry = { ...body, at, by: this.keyOf(node.self), index } as Entry
     this.#entries.push(entry)
+    if (entry.kind === 'fencing') this.#fencings.set(entry.node, entry)
     return entry as Entry<B['kind']>
   }
 
@@ -70,6 +77,8 @@ export class Observer implements Journal {
       this.#follow(step)
       const { input } = step
       if (input?.kind === 'message') for (const one of this.#watchers) one.received?.(step, input.from, input.message)
+      for (const { effect } of step.result?.effects ?? [])
+        if (effect.kind === 'send') for (const one of this.#watchers) one.sent?.(step, effect.to, effect.message)
       eachSignal(step, (signal: Named) => {
         for (const handle of this.#handlers.get(signal.kind) ?? []) handle(step, signal as never)
       })
@@ -88,7 +97,7 @@ export class Observer implements Journal {
   }
 
   #follow(step: Step): void {
-    const { node, stretch, time, input, seen = [] } = step
+    const { node, stretch, time, input, seen = [], slack = 0 } = step
     let life = this.#lives.get(node.self)
     if (life?.stretch !== stretch) {
       const traced = this.add(step, { kind: 'traced', until: time, isStart: input?.kind === 'start', isStopped: false })
@@ -96,6 +105,8 @@ export class Observer implements Journal {
       this.#lives.set(node.self, life)
       for (const one of this.#watchers) one.begin?.(step)
     }
+    if (slack > 0 && life.uncertain?.ms === slack) life.uncertain.until = time
+    else if (slack > 0) life.uncertain = this.add(step, { kind: 'uncertain', ms: slack, until: time })
     // Observations date from between the previous step and this one.
     const previous = life.traced.until
     for (const one of seen) {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { diagnose } from '../diagnose/diagnosis.ts'
+import { outageText } from './costs.ts'
 import { History } from './history.ts'
 import { accountOf } from './incidents.ts'
 import { summaryOf } from './summary.ts'
@@ -57,11 +58,11 @@ const stopped = [...action('a', 900, 1000, 'start'), decision('a', 29_900), ...a
 
 function told(...parts) {
   const account = accountOf(new History(parts))
-  return account.incidents.map(one => summaryOf(account, one).effects.join('; '))
+  return account.outages.map(one => [outageText(account.history, one), lacksText(one.lacks)].filter(Boolean).join('; '))
 }
 
 test('a planned move that has not ended is an outage, but the shutdown of the cluster is none', () => {
-  expect(told(ring('node', ['a', 'b'], stopped))).toEqual(['db was down for at least 30.0 s, until the traces end'])
+  expect(told(ring('node', ['a', 'b'], stopped))).toEqual(['db was down for at least 29.0 s, until the traces end'])
   const shutdowns = ['a', 'b'].map(node => ({ kind: 'shutdown', by: node, node, at: 29_000 }))
   expect(told(ring('node', ['a', 'b'], [...stopped, ...shutdowns]))).toEqual([])
 })
@@ -73,7 +74,7 @@ test('a stop of which only the result is known gives a lower bound', () => {
     ...action('b', 31_100, 32_000, 'start'),
   ]
   expect(told(ring('node', ['a', 'b'], entries, { untraced: ['a'] }))).toEqual([
-    'db moved from a to b and was down for at least 1.0 s; there is no trace of a',
+    'db was down for at least 0.1 s, and moved from a to b; there is no trace of a',
   ])
 })
 
@@ -84,7 +85,21 @@ test('an incident is over when its last outage ends, although a disk stays slow'
     { kind: 'slow-save', by: 'b', at: 30_000, until: 45_000 },
   ]
   const [answer] = diagnose([], {}, [], accountOf(new History([ring('node', ['a', 'b'], entries)]))).answers
-  expect(answer.over[0].text).toMatch(/^Yes, as of 00:00:32\. db was down for 2\.0 s/)
+  expect(answer.over[0].text).toMatch(/^Yes, as of 00:00:32\. db was down for at most 2\.0 s/)
+})
+
+test('a failed action does not prove that a resource was down before its stop', () => {
+  const failed = code => [
+    ...action('a', 900, 1000, 'start'),
+    { ...action('a', 20_000, 20_000, 'monitor')[0], result: 'failed', code },
+    { ...role('a', 20_000, 'failed'), since: 10_000 },
+    ...action('a', 30_000, 31_000, 'stop'),
+    ...action('a', 35_000, 36_000, 'start'),
+  ]
+  expect([1, 7].flatMap(code => told(ring('node', ['a'], failed(code))))).toEqual([
+    'db was down for between 4.0 s and 26.0 s, and restarted on a',
+    'db was down for between 15.0 s and 26.0 s, and restarted on a',
+  ])
 })
 
 const ticket = (by, at, state) => ({ kind: 'ticket', by, at, ticket: 'shop', state })
@@ -127,9 +142,9 @@ test('a resource that has lost its ticket may run at a site without traces', () 
   const unknown = 'db was stopped on a, and the traces do not show where it ran afterwards'
   expect(told(first)).toEqual([`${unknown}; there is no trace of another site`])
   expect(told(first, members(['A'], [ofFirst]))).toEqual([`${unknown}; there is no trace of the nodes of site B`])
-  expect(told(first, members(['A', 'B'], [ofFirst]))).toEqual(['db was down for at least 30.0 s, until the traces end'])
+  expect(told(first, members(['A', 'B'], [ofFirst]))).toEqual(['db was down for at least 29.0 s, until the traces end'])
   expect(told(first, second, members(['A', 'B'], [ofFirst, ofSecond]))).toEqual([
-    'db moved from a to b and was down for 6.0 s',
+    'db was down for between 4.1 s and 6.0 s, and moved from a to b',
   ])
 })
 
@@ -150,7 +165,7 @@ test('traces that begin after a node has failed do not date its failure', () => 
   const part = ring('node', ['b'], entries)
   const machines = [...part.machines, { key: 'a', id: 2, recording: 'node', name: 'a', kind: 'node' }]
   const account = accountOf(new History([{ ...part, machines }]))
-  expect(summaryOf(account, account.incidents[0]).sentence).toBe(
-    'At 00:00:00 a had already fallen silent, and b fenced a; db moved from a to b and was down for an unknown time; there is no trace of a.',
+  expect(summaryOf(account, account.incidents[0]).headline).toBe(
+    'At 00:00:00 a had already fallen silent. b fenced a, and db moved from a to b. db was down for an unknown time.',
   )
 })

@@ -1,4 +1,5 @@
 import { groupedBy } from '../core/lists.ts'
+import { codes } from '../runtime/resources/agents/operation.ts'
 import {
   type BlindSpot,
   blindSpotsOf,
@@ -11,15 +12,18 @@ import {
 } from './coverage.ts'
 import type { Entry, Key, Period } from './entries.ts'
 import type { History } from './history.ts'
-import { firstWhere, latestAt, overlapping, union, within, without } from './periods.ts'
+import { exactly, isWide, type Moment, momentOf } from './moments.ts'
+import { firstWhere, overlapping, union, within, without } from './periods.ts'
 import { type Service, type Stay, servingOf } from './services.ts'
 
 /** What the cluster was doing or waiting for. `new ring` follows a fencing that was quicker than the token's timeout. */
 export interface Phase extends Period {
   readonly name: 'detection' | 'stop' | 'fencing' | 'new ring' | 'wait for the ticket' | 'start' | 'waiting'
+  /** The outage may have begun or ended within it, so its length is an upper bound. */
+  readonly isBound?: boolean
 }
 
-/** A period in which a resource, or a member of a group, served on no node. */
+/** A period in which a resource, or a member of a group, may have served on no node. It spans the moments `began` and `ended`. */
 export interface Outage extends Period {
   /** The name of the resource or its group. */
   readonly name: string
@@ -27,8 +31,12 @@ export interface Outage extends Period {
   readonly left: Key
   /** It is absent if the outage lasts at the end of the traces. */
   readonly reached: Key | undefined
-  /** It may have begun up to so many milliseconds after `from`, between two monitors. */
-  readonly doubt: number
+  readonly began: Moment
+  readonly ended: Moment
+  /** When it has certainly not served. It may serve until its stop ends, and as soon as its start begins. */
+  readonly certain: readonly Period[]
+  /** Its node has fallen silent. The resource may have outlived the daemon, until a fencing. */
+  readonly isSilent: boolean
   /** Whether it began with a stop or demotion that the cluster had decided. */
   readonly isOrderly: boolean
   /** It may have begun earlier, or it lasts at the end of the traces. */
@@ -40,11 +48,23 @@ export interface Outage extends Period {
   readonly phases: readonly Phase[]
 }
 
+/** The bounds on the length of an outage. The upper one is infinite if the traces give none. */
+export function lengthOf({ began, ended, certain, mayBeLonger, mayBeShorter }: Outage): {
+  least: number
+  most: number
+} {
+  return {
+    least: mayBeShorter ? 0 : certain.reduce((ms, one) => ms + one.until - one.from, 0),
+    most: mayBeLonger ? Infinity : ended.until - began.from,
+  }
+}
+
 type Gap = Omit<Outage, 'phases' | 'name'>
 
 /** The outages of each resource that is in no group, and of each group, in the order of their beginning. */
 export function outagesOf(history: History, services: readonly Service[]): Outage[] {
   const actions = groupedBy(history.all('action'), one => one.resource)
+  const roles = groupedBy(history.all('role'), one => one.resource)
   const units = groupedBy(
     services.filter(one => !one.isFenceDevice),
     one => `${one.rings.join()}/${one.group ?? one.name}`,
@@ -54,7 +74,7 @@ export function outagesOf(history: History, services: readonly Service[]): Outag
     .flatMap(members => {
       const name = members[0]?.group ?? members[0]?.name ?? ''
       const own = members.flatMap(one => actions.get(one.name) ?? []).sort((a, b) => a.at - b.at)
-      const gaps = members.flatMap(one => gapsOf(history, one, actions.get(one.name) ?? []))
+      const gaps = members.flatMap(one => gapsOf(history, one, actions.get(one.name) ?? [], roles.get(one.name) ?? []))
       const spots = members[0]?.rings.flatMap(one => blindSpots.get(one) ?? []) ?? []
       return joined(gaps)
         .map(gap => withBlindSpots(history, gap, members[0]?.needsTicket ? [...blindSpots.values()].flat() : spots))
@@ -63,7 +83,16 @@ export function outagesOf(history: History, services: readonly Service[]): Outag
     .sort((a, b) => a.from - b.from)
 }
 
-function gapsOf(history: History, service: Service, actions: readonly Entry<'action'>[]): Gap[] {
+function gapsOf(
+  history: History,
+  service: Service,
+  actions: readonly Entry<'action'>[],
+  roles: readonly Entry<'role'>[],
+): Gap[] {
+  const changeAt = (node: Key | undefined, at: number): Moment => {
+    const change = within(roles, at, at).find(one => one.node === node)
+    return change ? momentOf(history, change) : exactly(at)
+  }
   const serving = servingOf(service)
   const periods = union(serving)
   const [ending, beginning] = [
@@ -77,19 +106,31 @@ function gapsOf(history: History, service: Service, actions: readonly Entry<'act
       if (first?.isIntended) return []
       // The ring learns only that an action has ended, and nothing of monitors that succeed.
       const isReported = first !== undefined && !history.isTraced(node, from)
-      const doubt = isReported ? 0 : from - Math.max(first?.lastGood ?? from, history.from)
       const [silence] = first ? [] : overlapping(history.absencesOf(node), { from, until: from + 1 })
       const mayHaveRun = silence !== undefined && !isEndRecorded(history, node, silence)
       const isLate = isReported || (silence !== undefined && wasNeverHeard(history, node, from))
       const reached = beginning.get(until)?.node
       const isOrderly = first?.task === 'stop' || first?.task === 'demote'
+      const lost = silence && service.stays.find(one => one.isLost && one.node === node && one.from === from)
+      const known = isReported ? exactly(from) : changeAt(node, from)
+      const end = silence ? { from, until: Math.min(until, lost?.until ?? until) } : known
+      const began = { ...end, from: Math.max(end.from, ending.get(from)?.from ?? from) }
+      const back = changeAt(reached, until)
+      const ended = { ...back, from: Math.max(back.from, began.from) }
+      const surely = {
+        from: Math.max(began.until, silence ? from : provenGoneAt(service, node, from, actions, roles)),
+        until: Math.min(ended.from, mayServeFrom(history, reached, until, actions)),
+      }
       return {
-        from: from - doubt,
-        until,
+        from: began.from,
+        until: ended.until,
+        began,
+        ended,
+        certain: surely.from < surely.until ? [surely] : [],
+        isSilent: silence !== undefined,
         services: [service],
         left: node,
         reached,
-        doubt,
         isOrderly,
         mayBeLonger: isLate || reached === undefined,
         mayBeShorter: mayHaveRun,
@@ -97,6 +138,37 @@ function gapsOf(history: History, service: Service, actions: readonly Entry<'act
       }
     },
   )
+}
+
+/** A failed action proves nothing, unless the agent has found the resource stopped. */
+function provenGoneAt(
+  { role }: Service,
+  node: Key,
+  from: number,
+  actions: readonly Entry<'action'>[],
+  roles: readonly Entry<'role'>[],
+): number {
+  const isProof = (one: Entry<'action'>): boolean =>
+    one.task === 'monitor'
+      ? one.code === codes.notRunning || (role === 'promoted' && one.code === codes.ok)
+      : role === 'promoted' && one.task === 'demote' && one.result === 'done'
+  const isGone = (one: Entry<'role'>): boolean =>
+    one.role === 'stopped' || (role === 'promoted' && one.role === 'started' && one.cause === 'found')
+  return Math.min(
+    within(actions, from, Infinity).find(one => one.node === node && isProof(one))?.until ?? Infinity,
+    within(roles, from, Infinity).find(one => one.node === node && isGone(one))?.at ?? Infinity,
+  )
+}
+
+/** The beginning of the action that has ended an outage at `until`. Only the trace of its own node shows that. */
+function mayServeFrom(
+  history: History,
+  node: Key | undefined,
+  until: number,
+  actions: readonly Entry<'action'>[],
+): number {
+  const action = actions.findLast(one => one.node === node && one.until === until)
+  return !action ? until : history.isTraced(action.node, action.at) ? action.at : -Infinity
 }
 
 /** A group is down while any of its members is. */
@@ -110,6 +182,9 @@ function joined(gaps: readonly Gap[]): Gap[] {
       all[all.length - 1] = {
         ...last,
         until,
+        began: { from: last.from, until: Math.min(last.began.until, gap.began.until) },
+        ended: { from: Math.max(last.ended.from, gap.ended.from), until },
+        certain: union([...last.certain, ...gap.certain]),
         reached,
         services: [...new Set([...last.services, ...gap.services])],
         mayBeLonger: last.mayBeLonger || gap.mayBeLonger,
@@ -142,23 +217,22 @@ const ticketMs = 60_000
 
 /** Each milestone ends a phase that began with the previous one. */
 function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[]): Phase[] {
-  const { from, until, left, reached, doubt, isOrderly } = gap
+  const { from, until, left, reached, began, ended, isSilent } = gap
   const during = <E extends Entry>(entries: readonly E[]): E[] => within(entries, from, until)
   const fenced = during(history.all('fencing', left)).find(one => one.isDone)
-  const call = latestAt(history.all('fence-call', left), fenced?.at ?? 0)
-  const lost = isOrderly ? undefined : during(history.all('lost', left))[0]
+  const lost = during(history.all('lost', left)).find(one => !gap.isOrderly && one.at <= (fenced?.at ?? until))
+  const isFound = !isSilent && began.until > from
   const grants = gap.services.some(one => one.needsTicket) || history.ringOf(left) !== history.ringOf(reached ?? left)
   const granted = during(history.all('ticket')).findLast(one => one.state === 'granted')
-  // The device may have answered while the ring was still waiting for the token.
-  const isEarly = call?.result === 'done' && lost !== undefined && call.until < lost.at
   const milestones: readonly (readonly [Phase['name'], number | undefined])[] = [
-    ['detection', doubt > 0 ? from + doubt : undefined],
+    ['detection', isFound ? began.until : undefined],
     [
       'stop',
       during(actions).findLast(one => one.task === 'stop' && one.node === left && one.result !== 'pending')?.until,
     ],
-    ['fencing', isEarly ? call.until : fenced?.at],
-    isEarly ? ['new ring', fenced?.at] : ['detection', lost?.at],
+    ['detection', lost?.at],
+    ['fencing', fenced?.at],
+    ['new ring', fenced && (fenced.learnt ?? 0) > fenced.at + announcementMs ? fenced.learnt : undefined],
     ['wait for the ticket', grants ? granted?.at : undefined],
   ]
   const ends = milestones
@@ -175,15 +249,19 @@ function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[
     if (last?.name === name) phases[phases.length - 1] = { ...last, until: at }
     else if (at > (last?.until ?? from)) phases.push({ name, from: last?.until ?? from, until: at })
   }
-  return phases
+  const isBound = (i: number): boolean =>
+    (i === 0 && isFound && isWide(began)) || (i === phases.length - 1 && isWide(ended))
+  return phases.map((one, i) => (isBound(i) ? { ...one, isBound: true } : one))
 }
 
 const longestPlanMs = 3000
+/** An intact ring learns of a fencing within this time. */
+const announcementMs = 700
 
 /** The phase in which the traces end. It is unknown if the resource may have run elsewhere by then. */
 function lastPhaseOf(
   history: History,
-  { from, until, left, isOrderly, doubt, mayBeShorter }: Gap,
+  { from, until, left, isSilent, mayBeShorter }: Gap,
   actions: readonly Entry<'action'>[],
 ): { name: Phase['name']; at: number }[] {
   if (mayBeShorter) return []
@@ -194,6 +272,6 @@ function lastPhaseOf(
   if (pending) return [{ name: /^(?:stop|demote)$/.test(pending.task) ? 'stop' : 'start', at: until }]
   const isFenced = since(history.all('fencing', left)).some(one => one.isDone)
   if (!isFenced && since(history.all('fence-call', left)).length > 0) return [{ name: 'fencing', at: until }]
-  const isSilent = !isOrderly && doubt === 0 && since(actions).length === 0
-  return [{ name: isSilent && since(history.all('lost', left)).length === 0 ? 'detection' : 'waiting', at: until }]
+  const isUndetected = isSilent && since(actions).length === 0 && since(history.all('lost', left)).length === 0
+  return [{ name: isUndetected ? 'detection' : 'waiting', at: until }]
 }

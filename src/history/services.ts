@@ -53,8 +53,9 @@ function staysOf(history: History, changes: readonly Entry<'role'>[]): Stay[] {
     const absences = overlapping(history.absencesOf(node), whole)
     // A node that has returned probes its resources at once.
     const hasEnded = next?.role === 'stopped' && next.cause !== 'action'
+    const unconfirmed = absences.find(one => one.from >= (next?.since ?? Infinity))
     const fatal = hasEnded
-      ? absences.findLast(one => one.until >= whole.until - probeMs)
+      ? (unconfirmed ?? absences.findLast(one => one.until >= whole.until - probeMs))
       : absences.find(one => !next && one.until === history.until && isMissed(history, node, one))
     const known = { from: at, until: Math.max(at, fatal?.from ?? whole.until) }
     const stay = (period: Period, isUnknown: boolean, isLost = false): Stay => ({

@@ -10,6 +10,10 @@ export interface Step {
   readonly stretch: object
   readonly index: number
   readonly time: number
+  /** The step may have been so many milliseconds later. */
+  readonly slack?: number
+  /** Why the node has no state, if this is such a start. */
+  readonly stateLost?: string | undefined
   /** These three are absent if no machine took a step, as at a stop or a reconfiguration. */
   readonly input?: Input | undefined
   readonly before?: NodeState | undefined
@@ -22,6 +26,8 @@ export interface Step {
 export interface Journal {
   readonly keyOf: (id: NodeId) => Key
   readonly machine: (id: NodeId) => Machine
+  /** The latest entry about a fencing of the node. */
+  readonly fencingOf: (id: NodeId) => Entry<'fencing'> | undefined
   readonly add: <B extends Body>(step: Step, body: B, at?: number) => Entry<B['kind']>
 }
 
@@ -30,6 +36,7 @@ export interface Watcher {
   /** Called with the first step of a stretch. Unless that is a start, the state before it shows what was going on. */
   readonly begin?: (step: Step) => void
   readonly received?: (step: Step, from: NodeId, message: Named) => void
+  readonly sent?: (step: Step, to: Iterable<NodeId>, message: Named) => void
   /** By the serialised name of a signal, whether it comes from the runtime or from a machine. */
   readonly signals: Readonly<Record<string, (step: Step, signal: never) => void>>
 }

@@ -9,7 +9,7 @@ test("an operator's confirmation does not take the place of the fencing before i
     Announced({ time, node: { self: 1 } }, { word: { ...word, canonical: JSON.stringify(word) }, from: 1 })
   const listed = means => ({ kind: 'FencingEnded', event: { target: 2, executor: 1, done: true, means } })
 
-  announce(1000, { kind: 'Fenced', node: 2, done: true })
+  announce(1000, { kind: 'Fenced', node: 2, done: true, succeeded: [] })
   announce(1010, listed('ByDevice'))
   announce(9000, listed('ByOperator'))
   expect(entries.map(one => [one.at, one.means])).toEqual([

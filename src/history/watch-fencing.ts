@@ -1,4 +1,5 @@
 import type { FenceEvent } from '../../gen/cluster/fence-events.ts'
+import type { Call } from '../../gen/cluster/fence-levels.ts'
 import type { CallFenceAgent, FenceAgentResult } from '../../gen/cluster/fencer.ts'
 import type { Announced, ApplyRequest } from '../../gen/cluster/messages.ts'
 import { tags } from '../../gen/tags.ts'
@@ -31,17 +32,26 @@ export function watchFencing(journal: Journal): Watcher {
 
   const latest = new Map<NodeId, Entry<'fencing'>>()
 
-  function ended(step: Step, target: NodeId, executor: NodeId, isDone: boolean): Entry<'fencing'> {
-    const [node, means] = [keyOf(target), 'device'] as const
-    const entry = journal.add(step, { kind: 'fencing', node, executor: keyOf(executor), means, isDone })
+  /** The ring may learn of a device's answer much later, as when it first has to wait for the token. */
+  function ended(step: Step, target: NodeId, executor: NodeId, isDone: boolean, at?: number): Entry<'fencing'> {
+    const [node, means, learnt] = [keyOf(target), 'device', step.time] as const
+    const entry = journal.add(step, { kind: 'fencing', node, executor: keyOf(executor), means, isDone, learnt }, at)
     latest.set(target, entry)
     return entry
+  }
+
+  /** When the last of the devices that have switched the target off answered. */
+  function answeredAt(target: NodeId, executor: NodeId, succeeded: Iterable<Call>): number | undefined {
+    const names = [...new Set([...succeeded].map(({ device }) => `${executor} ${target} ${device}`))]
+    const times = names.flatMap(name => (calls.get(name)?.result === 'done' ? (calls.get(name)?.until ?? []) : []))
+    for (const name of names) calls.delete(name)
+    return times.length > 0 && times.length === names.length ? Math.max(...times) : undefined
   }
 
   /** The entry for the fencing history follows the result, and says how it was reached. An operator's confirmation has only this. */
   function listed(step: Step, { target, executor, done, means }: FenceEvent): void {
     const last = latest.get(target)
-    const isKnown = last && last.isDone === done && step.time - last.at < sameMs
+    const isKnown = last && last.isDone === done && step.time - (last.learnt ?? last.at) < sameMs
     if (isKnown || done) (isKnown ? last : ended(step, target, executor, done)).means = meansOf[means]
     latest.delete(target)
   }
@@ -66,7 +76,7 @@ export function watchFencing(journal: Journal): Watcher {
       },
       Announced: (step, { word, from }: Announced) => {
         if (word.kind === 'Fenced' && isFirst(`${from} ${word.canonical}`, step))
-          ended(step, word.node, from, word.done)
+          ended(step, word.node, from, word.done, word.done ? answeredAt(word.node, from, word.succeeded) : undefined)
         if (word.kind === 'FencingEnded' && word.event.action !== 'on' && isFirst(word.canonical, step))
           listed(step, word.event)
       },

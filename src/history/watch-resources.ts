@@ -10,7 +10,6 @@ import type {
   RunAgent,
 } from '../../gen/cluster/messages.ts'
 import { type AgentResult, failed, type Job } from '../../gen/cluster/outcomes.ts'
-import type { Revised } from '../../gen/cluster/properties.ts'
 import type { Cib, History } from '../../gen/policy/cib.ts'
 import { isSatellite } from '../../gen/policy/unpack/nodes.ts'
 import { tags } from '../../gen/tags.ts'
@@ -22,12 +21,14 @@ import type { Entry, Resource, Role } from './entries.ts'
 import { type Journal, type Step, stateOf, type Watcher } from './step.ts'
 import { firstOfRing } from './watch-fencing.ts'
 
+type Cause = Entry<'role'>['cause']
 type Instance = Pick<Job, 'name' | 'number'>
 
 /** An instance on one node. */
 interface Placement extends Instance {
   role?: Role
-  lastGood?: number
+  /** When `role` was last known to hold. */
+  seenAt?: number
   pending?: Entry<'action'> | undefined
 }
 
@@ -50,6 +51,7 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
   const decisions = new Decisions(journal)
   const isFirst = firstOfRing()
   const known = new WeakSet<object>()
+  const losses = new Map<NodeId, Entry<'state-lost'>>()
 
   function placementOf(node: NodeId, { name, number }: Instance): Placement {
     const all = placements.get(node) ?? new Map<string, Placement>()
@@ -59,22 +61,25 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     return placement
   }
 
-  function setRole(
-    step: Step,
-    node: NodeId,
-    of: Placement,
-    role: Role | undefined,
-    cause: Entry<'role'>['cause'],
-  ): void {
-    if (role === undefined || role === of.role) return
-    const isNews = of.role !== undefined || role !== 'stopped'
+  /** Only the beginning and the success of an action date a change. Any other has come about since the previous role was last seen. */
+  function setRole(step: Step, node: NodeId, of: Placement, role: Role | undefined, cause: Cause): void {
+    const { role: before, seenAt = 0, name: resource, number: instance } = of
+    of.seenAt = step.time
+    if (role === undefined || role === before) return
     of.role = role
-    const [resource, instance] = [of.name, of.number]
-    if (isNews) journal.add(step, { kind: 'role', node: journal.keyOf(node), resource, instance, role, cause })
+    if (before === undefined && role === 'stopped') return
+    const since = cause === 'found' || role === 'failed' ? { since: seenAt } : {}
+    const at = cause === 'fenced' ? Math.max(seenAt, fencedAt(step, node)) : step.time
+    journal.add(step, { kind: 'role', node: journal.keyOf(node), resource, instance, role, cause, ...since }, at)
   }
 
-  function addAction(step: Step, node: NodeId, { name, task }: Job, lastGood?: number): Entry<'action'> {
-    const subject = { node: journal.keyOf(node), resource: name, task, lastGood }
+  function fencedAt({ time }: Step, node: NodeId): number {
+    const fencing = journal.fencingOf(node)
+    return fencing?.learnt === time ? fencing.at : time
+  }
+
+  function addAction(step: Step, node: NodeId, { name, task }: Job): Entry<'action'> {
+    const subject = { node: journal.keyOf(node), resource: name, task }
     const lines = task === 'monitor' ? [] : decisions.reasonsFor(name)
     const decided = { reasons: lines.map(one => one.text), isIntended: lines.some(one => one.isIntended) }
     const progress = { until: step.time, result: 'pending', text: `${task} of ${name} has no recorded result` } as const
@@ -89,19 +94,15 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     const isAbsent = job.task === 'monitor' && job.interval === 0 && code === codes.notInstalled
     const isFailure = !isAbsent && failed(job, ending)
     if (isMonitor && !isFailure) {
-      placement.lastGood = step.time
       if (!placement.pending) setRole(step, node, placement, isAbsent ? 'stopped' : rolesFound[code], 'found')
       return
     }
     const isOwn = !isMonitor && placement.pending?.task === job.task
-    const action =
-      (isOwn && placement.pending) || addAction(step, node, job, isMonitor ? placement.lastGood : undefined)
+    const action = (isOwn && placement.pending) || addAction(step, node, job)
     const text = resultText(job, ending) ?? `${job.task} of ${job.name} failed`
-    const found = { isStopped: job.task === 'monitor' && code === codes.notRunning, exitReason: ending.reason }
+    const found = { code: ending.status === statuses.done ? code : undefined, exitReason: ending.reason }
     Object.assign(action, { until: step.time, result: isFailure ? 'failed' : 'done', text, ...found })
     if (isOwn) placement.pending = undefined
-    if (isFailure) delete placement.lastGood
-    else placement.lastGood = step.time
     if (!isFailure && job.task === 'start') decisions.carriedOut(job.name)
     setRole(step, node, placement, isFailure ? 'failed' : effects[job.task]?.[1], 'action')
   }
@@ -142,6 +143,7 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
   return {
     begin: step => {
       for (const one of placements.get(step.node.self)?.values() ?? []) one.pending = undefined
+      if (step.stateLost) losses.set(step.node.self, journal.add(step, { kind: 'state-lost', why: step.stateLost }))
       const controller = stateOf<ControllerState>(step, 'Controller')
       if (controller) survey(step, controller.replica.cluster, step.node.self)
     },
@@ -168,13 +170,11 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
         if (order.kind === 'ConfirmFenced') fenced(step, order.node, order.canonical)
       },
       Planned: (step, plan: Planned) => {
+        const loss = losses.get(step.node.self)
+        if (loss) loss.restored ??= step.time
         if (!isFirst(plan.place.canonical, step)) return
         survey(step, plan.cluster)
         decisions.planned(step, plan)
-      },
-      Revised: (step, { revision, parent }: Revised) => {
-        if (revision.epoch > parent.epoch && isFirst(revision.canonical, step))
-          journal.add(step, { kind: 'cib', epoch: revision.epoch })
       },
     },
   }

@@ -9,6 +9,8 @@ import { configOf, type Journal, type Step, stateOf, type Watcher } from './step
 
 interface Member {
   readonly heard: Map<NodeId, number>
+  /** When each member was first sent a message that it has not answered. */
+  readonly asked: Map<NodeId, number>
   readonly peers: readonly NodeId[]
   lease?: Entry<'lease'> | undefined
 }
@@ -41,7 +43,7 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
     const { node, time, input } = step
     const member = members.get(node.self)
     if (!member) return
-    const { lease, peers, heard } = member
+    const { lease, peers, heard, asked } = member
     if (granted) {
       // A manual ticket has no lease.
       const times = { renewed: time, until: validFor > 0 ? time + validFor : Number.POSITIVE_INFINITY }
@@ -51,7 +53,9 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
       lease.until = time
       const silent = peers.filter(one => (heard.get(one) ?? 0) < (lease.renewed + time) / 2)
       const since = Math.max(lease.renewed, ...silent.map(one => heard.get(one) ?? 0))
-      if (silent.length > 0) lease.unheard = { members: silent.map(journal.keyOf), since }
+      const unanswered = silent.flatMap(one => asked.get(one) ?? []).filter(at => at >= since)
+      const first = unanswered.length > 0 ? Math.max(...unanswered) : undefined
+      if (silent.length > 0) lease.unheard = { members: silent.map(journal.keyOf), since, asked: first }
       member.lease = undefined
     }
   }
@@ -71,9 +75,17 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
       }
       const lease = members.get(self)?.lease
       const peers = all.filter(one => one !== self)
-      members.set(self, { heard: new Map(), peers, lease: lease && lease.until > step.time ? lease : undefined })
+      const valid = lease && lease.until > step.time ? lease : undefined
+      members.set(self, { heard: new Map(), asked: new Map(), peers, lease: valid })
     },
-    received: ({ node, time }, from) => void members.get(node.self)?.heard.set(from, time),
+    received: ({ node, time }, from) => {
+      members.get(node.self)?.heard.set(from, time)
+      members.get(node.self)?.asked.delete(from)
+    },
+    sent: ({ node, time }, to, { kind }) => {
+      const asked = kind === 'Heartbeat' ? members.get(node.self)?.asked : undefined
+      for (const one of to) if (!asked?.has(one)) asked?.set(one, time)
+    },
     signals: {
       WriteTicket: write,
       LeaseExpired: (_, signal: { readonly ticket: string }) => void expired.add(signal.ticket),

@@ -2,7 +2,8 @@ import { listed } from '../core/lists.ts'
 import type { Lack } from './coverage.ts'
 import type { Entry } from './entries.ts'
 import type { History } from './history.ts'
-import type { Outage } from './outages.ts'
+import { isWide, type Moment } from './moments.ts'
+import { lengthOf, type Outage, type Phase } from './outages.ts'
 
 /** `0.4 s`, `11.3 s`, `4 min 10 s`, `2 h 5 min`. */
 export function lengthText(ms: number): string {
@@ -22,11 +23,36 @@ export function clockText(at: number): string {
   return isoText(at).replace(/^.*T|\.\d+Z$/g, '')
 }
 
-/** The length of an outage. It is a range if the monitors leave its beginning open, and a bound if the traces lack a part of it. */
-export function downText({ from, until, doubt, mayBeLonger, mayBeShorter }: Outage): string {
-  if (mayBeShorter) return mayBeLonger ? 'an unknown time' : `at most ${lengthText(until - from)}`
-  if (mayBeLonger) return `at least ${lengthText(until - from - doubt)}`
-  return doubt > 2500 ? `${lengthText(until - from - doubt)} to ${lengthText(until - from)}` : lengthText(until - from)
+/** `at 10:00:05`, or `between 10:00:05 and 10:00:23`. */
+export function momentText(moment: Moment): string {
+  const [from, until] = [clockText(moment.from), clockText(Math.ceil(moment.until / 1000) * 1000)]
+  return isWide(moment) ? `between ${from} and ${until}` : `at ${from}`
+}
+
+/** The length of an outage: one figure if the traces fix it, and otherwise its bounds. */
+export function downText(outage: Outage): string {
+  const { least, most } = lengthOf(outage)
+  if (most === Infinity) return outage.mayBeShorter || least === 0 ? 'an unknown time' : `at least ${lengthText(least)}`
+  if (!outage.mayBeShorter && !isWide({ from: least, until: most })) return lengthText(most)
+  const isOpen = outage.isSilent || !isWide({ from: 0, until: least })
+  return isOpen ? `at most ${lengthText(most)}` : `between ${lengthText(least)} and ${lengthText(most)}`
+}
+
+/** A system clock that is wrong by less is no news. */
+const leastSkewMs = 500
+
+/** Says which system clocks differed from the time base. It is empty if none did. */
+export function clocksText({ skews, nameOf }: History): string {
+  const errorOf = ({ least, most }: History['skews'][number]): number => (most > -least ? most : least)
+  const wrong = skews.filter(one => Math.abs(errorOf(one)) >= leastSkewMs)
+  const clauses = wrong.slice(0, mostLacks).map(one => {
+    const error = `${one.most - one.least >= leastSkewMs ? 'up to ' : ''}${lengthText(Math.abs(errorOf(one)))}`
+    return `the clock of ${nameOf(one.machine)} was ${error} ${errorOf(one) > 0 ? 'ahead' : 'behind'}`
+  })
+  const right = skews.find(one => !wrong.includes(one))
+  const base = right ? `the clock of ${nameOf(right.machine)}` : 'the setting that the clocks had for most of the time'
+  const more = wrong.length > mostLacks ? [`${wrong.length - mostLacks} more were wrong`] : []
+  return wrong.length > 0 ? `T${listed([...clauses, ...more]).slice(1)}. All times from traces follow ${base}.` : ''
 }
 
 /** `there is no trace of op2 and op3, and the trace of op1 ends at 10:00:05`. It is empty if nothing is missing. */
@@ -48,9 +74,17 @@ const mostLacks = 3
 /** `detection 8.1 s, fencing 3.1 s, start 0.3 s` */
 export function phasesText({ phases }: Outage): string {
   const names = [...new Set(phases.map(one => one.name))]
-  const total = (name: string): number =>
-    phases.reduce((sum, one) => sum + (one.name === name ? one.until - one.from : 0), 0)
-  return names.map(name => `${name} ${lengthText(total(name))}`).join(', ')
+  return names
+    .map(name => {
+      const own = phases.filter(one => one.name === name)
+      const total = own.reduce((sum, one) => sum + one.until - one.from, 0)
+      return phaseText({ name, from: 0, until: total, isBound: own.some(one => one.isBound) })
+    })
+    .join(', ')
+}
+
+export function phaseText({ name, from, until, isBound }: Phase): string {
+  return `${name} ${isBound ? 'at most ' : ''}${lengthText(until - from)}`
 }
 
 /** An entry as a clause. Those that only serve other conclusions have none. */
@@ -63,6 +97,7 @@ export function entryText(history: History, entry: Entry): string | undefined {
       return entry.isStart ? `${by} started` : undefined
     case 'contact':
     case 'role':
+    case 'uncertain':
       return undefined
     case 'ring':
       return entry.isFound ? undefined : `${by} joined ring ${entry.id} of ${listed(entry.members.map(nameOf), 8)}`
@@ -98,6 +133,12 @@ export function entryText(history: History, entry: Entry): string | undefined {
         : `${nameOf(entry.node)} has no parent`
     case 'cib':
       return `the CIB changed to epoch ${entry.epoch}`
+    case 'command':
+      return `${nameOf(entry.node)} got the command "${entry.text}"`
+    case 'state-lost':
+      return `${by} started without its state, because ${entry.why}`
+    case 'second-primary':
+      return `a monitor found a second primary of ${entry.resource} on ${by}, beside that on ${listed(entry.others.map(nameOf), 3)}`
     case 'stall':
       return `${by} stalled for ${length}`
     case 'slow-save':
@@ -105,13 +146,13 @@ export function entryText(history: History, entry: Entry): string | undefined {
     case 'gap':
       return `the trace of ${by} has a gap of ${length}: ${entry.why}`
     case 'halt':
-      return `${by} halted: ${entry.why}`
+      return `${by} halted (${entry.why})`
     case 'rejection':
       return `a step of ${by} is rejected: ${entry.why}`
   }
 }
 
-export function fencingText({ nameOf }: History, { node, executor, means, isDone }: Entry<'fencing'>): string {
+function fencingText({ nameOf }: History, { node, executor, means, isDone }: Entry<'fencing'>): string {
   if (!isDone) return `${nameOf(executor)} failed to fence ${nameOf(node)}`
   if (means === 'operator') return `an operator confirmed that ${nameOf(node)} was off`
   return means === 'watchdog'

@@ -61,7 +61,7 @@ export function lanesHtml(given: Lanes, parts: ViewerParts): string {
     all.length === 0
       ? ''
       : `<h2>${heading}</h2><ul>${all.map(one => `<li>${xml(one.text)} ${cite(one)}</li>`).join('')}</ul>`
-  const [first, ...others] = answers.map((one, i) => answerHtml(one, i, answers.length > 1, cite, folder))
+  const [first, ...others] = answers.map((one, i) => answerHtml(one, i, cite, folder))
   // The chart of traces comes first, since its sentence is the answer. That of logs follows their answers.
   const [above, below] = chart?.verdict
     ? [summaryHtml(chart) + chartHtml(chart), '']
@@ -83,7 +83,7 @@ ${below}
 <label>search <input id="search" type="search" autocomplete="off"></label>
 <label${answers.length === 0 ? ' hidden' : ''}><input id="chains" type="checkbox"> chains only</label>
 <span id="count" role="status"></span>
-<span class="soft">Each event is under the node it is about, by its writer's clock.${folder === '' ? '' : ` Files are in <code>${xml(folder)}</code>`}</span></div>
+<span class="soft">Each event is under the node it is about${above ? '' : ", by its writer's clock"}.${folder === '' ? '' : ` Files are in <code>${xml(folder)}</code>`}</span></div>
 <div id="scroll" tabindex="0" aria-label="events" style="--lanes: ${Math.max(1, given.lanes.length)}"><div id="rows">
 <div id="heads"><span>time</span>${given.lanes.map(one => `<b>${xml(one)}</b>`).join('')}</div>
 ${rowsHtml(given, cite)}
@@ -97,12 +97,11 @@ type Cite = (one: Cited) => string
 function answerHtml(
   { time, what, why, over, chain, replay, unknown }: LaneAnswer,
   i: number,
-  several: boolean,
   cite: Cite,
   folder: string,
 ): string {
   const links = chain.map((link, step) => {
-    const label = link.role === 'outage' ? 'outage' : `${stepName(i, step, several)} ${link.role}`
+    const label = link.role === 'outage' ? 'outage' : `${step + 1} ${link.role}`
     const href = link.rows[0] === undefined ? '' : ` href="#event-${link.rows[0]}"`
     const how = link.inferred ? ' <em>inferred</em>' : ''
     return `<li><a class="step ${xml(link.role)}"${href}>${xml(label)}</a><time>${xml(link.time)}</time><span>${xml(link.text)}${how} ${cite(link)}</span></li>`
@@ -112,7 +111,7 @@ function answerHtml(
   const parts = Object.entries({ What: what, Why: why, Over: over }).flatMap(([label, text]) =>
     text === '' ? [] : `<span class="part"><b>${label}:</b> <span>${xml(text)}</span></span>`,
   )
-  const content = `<span class="soft">${i === 0 ? 'Answer' : 'Also'}${time === '' ? '' : `, ${xml(time)}`}</span> <strong>${parts.join(' ')}</strong>`
+  const content = `<span class="soft">${i === 0 ? 'Answer' : `Answer ${i + 1}`}${time === '' ? '' : `, ${xml(time)}`}</span> <strong>${parts.join(' ')}</strong>`
   return `<details class="answer"${i === 0 ? ' open' : ''}><summary>${content}</summary><ol>${links.join('')}</ol>${replayed}${open.join('')}</details>`
 }
 
@@ -127,10 +126,6 @@ function replayHtml({ heading, rows }: NonNullable<LaneAnswer['replay']>, folder
   return `<div class="replay"><h2>${text(heading)}</h2>${rows.length > 0 ? `<dl>${items.join('')}</dl>` : ''}</div>`
 }
 
-function stepName(answer: number, step: number, several: boolean): string {
-  return several ? `${answer + 1}.${step + 1}` : `${step + 1}`
-}
-
 function rowsHtml({ rows, lanes, answers }: Lanes, cite: Cite): string {
   const outages = answers.flatMap(({ chain }) =>
     chain.filter(({ role, rows: ends }) => role === 'outage' && ends.length > 1),
@@ -138,7 +133,7 @@ function rowsHtml({ rows, lanes, answers }: Lanes, cite: Cite): string {
   const cardHtml = (card: Card) => {
     const steps = card.steps.map(
       ({ answer, step, role }) =>
-        `<span class="step ${xml(role)}">${stepName(answer, step, answers.length > 1)} ${xml(role)}</span> `,
+        `<span class="step ${xml(role)}">${step + 1} ${xml(role)}${answers.length > 1 ? ` of answer ${answer + 1}` : ''}</span> `,
     )
     return `<div class="card${steps.length > 0 ? ' linked' : ''}" style="grid-column: ${card.lane + 2}"><b>${xml(lanes[card.lane] ?? '')}</b> ${steps.join('')}${xml(card.text)} <small>${xml(card.kind)} ${cite(card)}</small></div>`
   }

@@ -88,12 +88,12 @@ function listOf(check: Check): Check {
   }
 }
 
-function byKind(kinds: Readonly<Record<string, Check>>): Check {
+function byKind(kinds: Readonly<Record<string, Check>>, member = 'kind'): Check {
   const known = new Map(Object.entries(kinds))
   return json => {
     if (!isObject(json)) return expected('an object', json)
-    const check = known.get(json.kind as string)
-    return check ? check(json) : within('kind', expected(`one of ${[...known.keys()].join(', ')}`, json.kind))
+    const check = known.get(json[member] as string)
+    return check ? check(json) : within(member, expected(`one of ${[...known.keys()].join(', ')}`, json[member]))
   }
 }
 
@@ -109,10 +109,11 @@ const header = object({
   config: fields,
   'model?': text,
   'observed?': oneOf(true),
-  'observes?': oneOf(observationsVersion),
+  'observes?': oneOf(2, observationsVersion),
   'clock?': object({ id: text, zero: ms }),
   'file?': text,
   'blank?': oneOf(true),
+  'lost?': text,
   'gap?': text,
   'clockStep?': ms,
   'saves?': oneOf('beforeSends', 'awaited'),
@@ -139,6 +140,21 @@ const effect = byKind({
   cancel: object({ kind: text, machine: text, timer: anything }),
   failed: object({ kind: text, machine: text, property: text, site: count }),
 })
+
+const texts = every(text)
+const readingOf = (members: Readonly<Record<string, Check>>): Check => object({ kind: text, of: text, ...members })
+
+const reading = byKind(
+  {
+    time: readingOf({ wall: ms, zone: ms }),
+    records: readingOf({ boot: text, lastBoot: text, rememberedIn: text, active: texts, finished: text }),
+    fencing: readingOf({ target: text, levels: listOf(texts), devices: listOf(texts) }),
+    booth: readingOf({ options: texts, whole: oneOf(true, false) }),
+    handler: readingOf({ exits: listOf(ms) }),
+    grants: readingOf({ granted: listOf(text), ticket: text }),
+  },
+  'of',
+)
 
 const seen = listOf(
   byKind({
@@ -172,6 +188,9 @@ const seen = listOf(
     }),
     deliveries: object({ kind: text, count, checksum: count }),
     file: object({ kind: text, text }),
+    reading,
+    clocks: object({ kind: text, stepped: ms, suspended: count }),
+    closed: object({ kind: text, peer: node }),
     exit: object({ kind: text, process: count, code: json => (json === null ? undefined : count(json)) }),
   }),
 )

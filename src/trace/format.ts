@@ -18,8 +18,8 @@ export const formatVersion = 2
 /** Version 3 is the compact form, of a trace store (`segments.ts`). Its events have neither `effects`, `digest` nor `changed`. */
 export const compactVersion = 3
 
-/** The observations of 0.5.0 have no number. */
-export const observationsVersion = 2
+/** The observations of 0.5.0 have no number. Version 2 adds parameters, tickets, deliveries and files, and version 3 the readings. */
+export const observationsVersion = 3
 
 /**
  * The maximum length of a line in bytes. A longer line is rejected before it is parsed. Nodes stay below it: clients submit 1.5 MB at
@@ -44,14 +44,16 @@ export interface Header {
   readonly resumes?: Resumption
   /** Whether events have their observations, and the time at which their step began. Otherwise they have that of its end. */
   readonly observed?: true
-  /** Present if the observations also cover parameters, tickets, deliveries and files. */
-  readonly observes?: typeof observationsVersion
+  /** The version of the observations. */
+  readonly observes?: 2 | typeof observationsVersion
   /** Names the monotonic clock that the processes of a machine share, and gives the time of the events at which it read 0. */
   readonly clock?: { readonly id: string; readonly zero: number }
-  /** The lines of corosync.conf that list nodes and decide quorum, as they were when the process started. */
+  /** The lines of corosync.conf that list nodes, time the ring and decide quorum, as they were when the process started. */
   readonly file?: string
   /** Present if the state file had no state. The starts that it counted have failed, and may have left no trace. */
   readonly blank?: true
+  /** Why the process has started without the state of the earlier ones, as a clause. */
+  readonly lost?: string
   /** Why the events before this header were not recorded. */
   readonly gap?: string
   /** The milliseconds by which the system clock is ahead of the events' times, because it was set after the process started. */

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { NodeId } from '../core/machine.ts'
 import { withoutKeys } from './keys.ts'
+import type { Reading } from './readings.ts'
 
 /** What a node's process really did, noted beside the system call. An event lists the observations since the previous step. */
 export type Observation =
@@ -15,11 +16,27 @@ export type Observation =
   | TicketWrite
   | Deliveries
   | Reread
+  | Reading
+  | ClockChange
+  | Closed
 
 /** The event loop did not turn for this long: the process was stopped, starved or busy. */
 export interface Pause {
   readonly kind: 'pause'
   readonly ms: number
+}
+
+/** The system clock has gained `stepped` milliseconds on the monotonic clock, and the machine was `suspended` for so many of them. */
+export interface ClockChange {
+  readonly kind: 'clocks'
+  readonly stepped: number
+  readonly suspended: number
+}
+
+/** The socket between a parent and a satellite has closed while it was in use. */
+export interface Closed {
+  readonly kind: 'closed'
+  readonly peer: NodeId
 }
 
 export const fileCalls = ['write', 'overwrite', 'sync', 'rename', 'syncFolder'] as const

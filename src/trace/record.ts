@@ -17,7 +17,7 @@ export interface HeaderOptions {
   readonly saves?: SaveOrder
 }
 
-export type Origin = Pick<Header, 'observes' | 'clock' | 'file' | 'blank'>
+export type Origin = Pick<Header, 'observes' | 'clock' | 'file' | 'blank' | 'lost'>
 
 export interface RecordOptions extends HeaderOptions {
   /** Also record the changed fields, so that a mismatch can name the assignment. This adds about half to the size. */

@@ -94,7 +94,14 @@ export class Causality {
       this.isInDoubt = true
       this.#unverifiedAt = receiver.time + receiver.offset
       this.#heardAt.set(from, this.#unverifiedAt)
-      if (sender?.phase === 'running' && sender !== receiver && sender.release === receiver.release) this.unmatched++
+      // A clock may be so far ahead that the first start of its node seems to follow all that the others have heard of it.
+      const isFirstStart = sender?.phase === 'pending' && !sender.previous && isNextStart(sender)
+      if (
+        (sender?.phase === 'running' || (isFirstStart && !this.#options.mixed)) &&
+        sender !== receiver &&
+        sender.release === receiver.release
+      )
+        this.unmatched++
       return false
     }
     const isWhole = sender.phase === 'running' && (this.#hasWholePast(sender) || link.isEstablished)

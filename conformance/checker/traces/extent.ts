@@ -6,10 +6,11 @@ import { addressesOf } from '../booth/traces.ts'
 import type { Coverage, Gap } from './judgement.ts'
 import type { Traffic } from './link.ts'
 import { isSimulated } from './runtime/check.ts'
-import { effectLines, limitsOf, uncheckedSignals } from './runtime/effects.ts'
+import { effectLines, lacksOf, limitsOf, uncheckedSignals } from './runtime/effects.ts'
 import { assumptionsOf } from './runtime/report.ts'
 import { noOmissions, type Omissions, type Tally } from './runtime/rules.ts'
 import { type Stretch, wallTimeOf } from './stretch.ts'
+import type { Warning } from './warnings.ts'
 
 const nothing: Tally = { timers: 0, saves: 0, sends: 0, agents: 0, dropped: 0, pauses: 0, longestPause: 0 }
 
@@ -17,6 +18,8 @@ const nothing: Tally = { timers: 0, saves: 0, sends: 0, agents: 0, dropped: 0, p
 export class Extent {
   readonly tally: Tally = { ...nothing }
   readonly notes = new Set<string>()
+  /** By what they say, so that a monitor that keeps finding the same is reported once. */
+  readonly warnings = new Map<string, Warning>()
   readonly omissions: Omissions = noOmissions()
   events = 0
   lives = 0
@@ -26,6 +29,7 @@ export class Extent {
   readonly #traffic: Traffic
   readonly #gaps: Gap[] = []
   readonly #unobserved = new Set<string>()
+  readonly #limits = new Set<string>()
   readonly #signals = new Map<string, readonly string[]>()
   readonly #untraced = new Set<NodeId>()
   #from = Infinity
@@ -52,6 +56,11 @@ export class Extent {
     if ((gap.until ?? Infinity) >= this.#since) this.#gaps.push(gap)
   }
 
+  warn(warning: Warning): void {
+    const name = warning.note ?? warning.text
+    if (!this.warnings.has(name)) this.warnings.set(name, warning)
+  }
+
   halts({ node, input }: Event): void {
     if (input.kind === 'stop' && input.error !== undefined)
       this.notes.add(
@@ -67,7 +76,8 @@ export class Extent {
     if (isSimulated(header, time)) this.#unobserved.add('timers, saves and sends of a simulated run')
     else if (!header.observed) this.#unobserved.add('saves, sends and agents in traces that do not record them')
     if (!header.observed || header.model !== undefined || !daemonStacks.includes(header.stack)) return
-    for (const limit of limitsOf(header, node.stack)) this.#unobserved.add(limit)
+    for (const lack of lacksOf(header, node.stack)) this.#unobserved.add(lack)
+    for (const limit of limitsOf(node.stack)) this.#limits.add(limit)
     for (const [effect, signals] of uncheckedSignals(node.stack))
       this.#signals.set(effect, [...new Set([...(this.#signals.get(effect) ?? []), ...signals])])
   }
@@ -84,6 +94,7 @@ export class Extent {
     const offsets = all.filter(one => one.life).map(one => one.offset - one.clockStep)
     const clockOffset = Math.max(0, Math.floor(Math.max(...offsets) - Math.min(...offsets)))
     const untraced = [...this.#untraced].filter(node => !stretches.has(node))
+    const limits = [...this.#limits, ...effectLines(this.#signals)]
     return {
       ...(addresses.length > 0 && { addresses: Object.fromEntries(addresses) }),
       events: this.events,
@@ -94,7 +105,8 @@ export class Extent {
       ...(this.#lastTimes.size > 0 && { period: { from: this.#from, until: Math.max(...this.#lastTimes.values()) } }),
       gaps: [...untraced.map(node => ({ node, why: 'it has no trace here' })), ...this.#gaps],
       runtime: { ...this.tally, ...this.#traffic, clockOffset, assumptions: assumptionsOf(model) },
-      unobserved: [...this.#unobserved, ...effectLines(this.#signals), ...omissionLines(this.omissions)],
+      unobserved: [...this.#unobserved, ...omissionLines(this.omissions), ...limits],
+      limits,
       ...(this.#signals.size > 0 && { uncheckedSignals: [...this.#signals.values()].flat() }),
     }
   }

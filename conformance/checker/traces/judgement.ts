@@ -3,6 +3,7 @@ import type { NodeId, Site } from '../../../src/core/machine.ts'
 import type { Temporal } from '../../../src/lang/tree.ts'
 import type { Traffic } from './link.ts'
 import type { Fault, Tally } from './runtime/rules.ts'
+import type { Warning } from './warnings.ts'
 
 /** The verdict on a recorded run. */
 export type Judgement =
@@ -39,6 +40,9 @@ export interface Coverage {
   readonly runtime?: RuntimeSummary
   /** What the traces cannot show of the runtime. */
   readonly unobserved?: readonly string[]
+  /** The part of `unobserved` that is the same for every run of these stacks. */
+  readonly limits?: readonly string[]
+  readonly warnings?: readonly Warning[]
   /** The signals of a daemon whose effects are among them. */
   readonly uncheckedSignals?: readonly string[]
   /** This and the following fields are set for a user's own machines, whose runs are checked as a whole. */

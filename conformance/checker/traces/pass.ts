@@ -3,10 +3,11 @@ import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { keepsOrder } from '../../../src/lang/typed.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
+import type { Instant } from '../../../src/trace/instants.ts'
 import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
 import { parseSegmentName } from '../../../src/trace/segments.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
-import { noteBroken, sayBroken } from '../broken-properties.ts'
+import { sayBroken } from '../broken-properties.ts'
 import { Alignment, placeOf } from './alignment.ts'
 import { Causality, type Mode } from './causality.ts'
 import { Extent } from './extent.ts'
@@ -15,7 +16,7 @@ import { maxSteps, signalsOf } from './history/history.ts'
 import { record } from './history/recorded.ts'
 import type { Replayed } from './incarnation.ts'
 import { inputs } from './inputs.ts'
-import type { Coverage, Judgement } from './judgement.ts'
+import type { Judgement } from './judgement.ts'
 import { noEvents } from './judgement.ts'
 import type { Lessons } from './lessons.ts'
 import { hashOf } from './link.ts'
@@ -23,20 +24,23 @@ import type { Release } from './linked-release.ts'
 import { merge, type Next } from './merge.ts'
 import type { Violation } from './property-checker.ts'
 import { PropertyCheckers } from './property-checkers.ts'
-import { type Refusal, rejectionOf, whyGap, whyStuck } from './rejection.ts'
+import { whyGap, whyStuck } from './rejection.ts'
 import { runtimeChecker } from './runtime/check.ts'
-import { type Follower, type Located, type Selection, withResults } from './selection.ts'
+import { type Follower, type Located, ReplayedEvent, type Selection } from './selection.ts'
+import { instantOf } from './sites/clocks.ts'
 import {
   gapBefore,
   hasLostState,
-  hasMoved,
   isBuffered,
   isNextStart,
   lifeOf,
+  lossOf,
   newStretch,
   type Stretch,
   wallTimeOf,
 } from './stretch.ts'
+import { Verdicts } from './verdicts.ts'
+import { secondPrimaryWarning, stateLostWarning } from './warnings.ts'
 
 /** A pass ends with a verdict, with a new lesson, or at an event that may be out of order. */
 type End = Judgement | 'again' | { readonly doubtAt: number }
@@ -64,9 +68,12 @@ export class Pass {
   readonly #causality: Causality
   readonly #checkers: PropertyCheckers
   readonly #extent: Extent
+  readonly #verdicts: Verdicts
   readonly #alignment = new Alignment()
   #damage: Diagnostic[] = []
   #steps = 0
+  /** When the message of the present event was sent. */
+  #sent: Instant | undefined
 
   constructor(release: Release, lessons: Lessons, selection: Selection, mode: Mode) {
     this.#release = release
@@ -81,17 +88,24 @@ export class Pass {
       mode,
       mixed: release.mixed === true,
       stretches: this.#stretches,
-      onArrival: this.#follower?.arrived,
+      onArrival: (sender, sentAt, receiver) => {
+        if (this.#visit) this.#sent = instantOf(sender, sentAt)
+        this.#follower?.arrived?.(sender, sentAt, receiver)
+      },
       isOrdered: ({ header }) =>
         header.observed === true && keepsOrder(this.#checkers.own?.checker.model.world.transport ?? 'datagram'),
     })
     this.#extent = new Extent(this.#since, this.#causality.traffic)
+    this.#verdicts = new Verdicts(this.#stretches, this.#extent, this.#checkers, this.#causality)
   }
 
   run(chains: readonly (readonly string[])[]): End {
-    const { until = Infinity } = this.#selection
+    const { until = Infinity, timeOf } = this.#selection
     const merged = merge(chains, {
-      timeOf: event => event.time + this.#stretchOf(event).offset,
+      timeOf: event => {
+        const stretch = this.#stretchOf(event)
+        return timeOf ? timeOf(instantOf(stretch, event.time)) : event.time + stretch.offset
+      },
       waitOf: event => this.#waitOf(event),
       isPastWindow: event => this.#wallTimeOf(event) > until,
     })
@@ -115,7 +129,7 @@ export class Pass {
     switch (next.kind) {
       case 'problem':
         this.#damage.push(next.diagnostic)
-        return parseSegmentName(next.diagnostic.file) ? undefined : this.#undetermined([damaged], this.#damage)
+        return parseSegmentName(next.diagnostic.file) ? undefined : this.#verdicts.undetermined([damaged], this.#damage)
       case 'header':
         return this.#open(next)
       case 'over':
@@ -123,7 +137,7 @@ export class Pass {
       case 'stuck': {
         const { event } = next
         const wasSent = this.#causality.wasSent(senderOf(event), event.node, this.#arriving.get(event.node) as number)
-        return this.#doubt(next) ?? this.#rejected(next, whyStuck(event, wasSent))
+        return this.#doubt(next) ?? this.#verdicts.rejected(next, whyStuck(event, wasSent))
       }
       case 'event':
         return this.#step(next)
@@ -157,7 +171,7 @@ export class Pass {
     const release = found ?? this.#release
     const result = nodeOf(header, release)
     if ('reasons' in result)
-      return this.#undetermined(
+      return this.#verdicts.undetermined(
         result.reasons.map(reason => `node ${node}: ${reason}`),
         result.path ? [problemAt(at, 'TR003', result.path, result.reasons.join('; '))] : [],
       )
@@ -168,7 +182,7 @@ export class Pass {
     )
     if (previous && hasLostState(stretch) && time !== undefined && time <= previous.time) {
       const message = `incarnation ${incarnation} of node ${node} appears twice`
-      return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
+      return this.#verdicts.undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
     }
     const end = last && this.#close(last, isSameLife ? 'trace' : 'process')
     if (previous) previous.previous = undefined
@@ -205,7 +219,7 @@ export class Pass {
     if (wallTimeOf(stretch) < this.#since) return undefined
     if (ending === 'process' && !life.stopped()) this.#extent.crashes++
     if (failed?.broken) return this.#without(failed, `the end of node ${header.node}`)
-    return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
+    return failed && this.#verdicts.undetermined([`${failed.property}: ${failed.why}`], [])
   }
 
   /** Called once the first event of a stretch has been replayed. */
@@ -223,13 +237,18 @@ export class Pass {
     this.#causality.begins(stretch)
     this.#checkers.begins(stretch, gap !== undefined)
     if (unsaved || stretch.hasLostPast || !isNextStart(stretch)) this.#checkers.of(stretch)?.saveLost?.(header.node)
-    if (!hasLostState(stretch) || hasMoved(stretch)) return undefined
+    const loss = lossOf(stretch)
+    if (loss === undefined) return undefined
     const message = `node ${header.node} restarts with lost or stale persistent state at ${placeOf(at)}`
     // The model of a user's own machines has no such fault.
-    if (this.#checkers.own) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
-    if (isInWindow) this.#extent.notes.add(message)
+    if (this.#checkers.own)
+      return this.#verdicts.undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
+    if (isInWindow) {
+      this.#extent.notes.add(message)
+      this.#extent.warn({ ...stateLostWarning(loss, header.node, wallTimeOf(stretch)), note: message })
+    }
     const failed = this.#checkers.of(stretch)?.stateLost?.(header.node)
-    return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
+    return failed && this.#verdicts.undetermined([`${failed.property}: ${failed.why}`], [])
   }
 
   // ---------------------------------------------------------------- events
@@ -258,21 +277,22 @@ export class Pass {
     const isInWindow = this.#wallTimeOf(event) >= this.#since
     const mismatch = this.#mismatches.get(event.node)
     if (mismatch && this.#mismatches.delete(event.node) && isInWindow)
-      return this.#rejected(next, { why: mismatch, path: [] })
+      return this.#verdicts.rejected(next, { why: mismatch, path: [] })
     const replayed = lifeOf(stretch, this.#inputs).replay(event)
-    if (!replayed.ok) return isInWindow ? this.#rejected(next, replayed) : this.#abandon(stretch, next.at)
+    if (!replayed.ok) return isInWindow ? this.#verdicts.rejected(next, replayed) : this.#abandon(stretch, next.at)
     const isFirst = isInWindow && this.#extent.reach(event.node, this.#wallTimeOf(event))
     stretch.time = event.time
     const end = stretch.phase === 'pending' ? this.#begin(stretch, replayed) : undefined
     if (end) return end
     const { outside, step } = replayed
     if (isInWindow && !step) this.#extent.halts(event)
+    this.#sent = undefined
     if (outside?.input.kind === 'message') this.#receive(stretch, outside.input, isInWindow)
     if (step) this.#causality.send(stretch, step, isInWindow)
     if (this.#mode === 'aligning') return undefined
     if (isInWindow && outside?.input.kind === 'message' && this.#causality.hasGap)
-      return this.#rejected(next, whyGap(event))
-    if (isInWindow) this.#visit?.(withResults(event, stretch, replayed), stretch.header)
+      return this.#verdicts.rejected(next, whyGap(event))
+    if (isInWindow) this.#visit?.(new ReplayedEvent(event, stretch, replayed, this.#sent), stretch.header)
     const doubt = this.#causality.unmatched > maxUnmatched ? this.#doubt(next) : undefined
     return doubt ?? this.#check(next, replayed, isInWindow ? (isFirst ? 'first' : 'inside') : 'before')
   }
@@ -324,7 +344,8 @@ export class Pass {
     this.#follower?.took(next, stretch, signals)
     const { own } = this.#checkers
     if (own) {
-      if (this.#steps++ === maxSteps) return this.#undetermined([`the run has more than ${maxSteps} events`], [])
+      if (this.#steps++ === maxSteps)
+        return this.#verdicts.undetermined([`the run has more than ${maxSteps} events`], [])
       record(own.history, life, event, next.at, replayed)
     }
     const checker = this.#checkers.of(stretch)
@@ -333,8 +354,12 @@ export class Pass {
       (place === 'first' ? checker?.recheck?.() : undefined)
     if (failed?.broken) return this.#without(failed, placeOf(next.at))
     if (place === 'before') return undefined
-    if (fault) return this.#rejected(next, { ...fault, path: [] })
-    if (failed) return this.#doubt(next) ?? this.#violated(next, failed)
+    for (const found of checker?.secondPrimaries?.(event.node, signals) ?? [])
+      this.#extent.warn(
+        secondPrimaryWarning(found, { node: event.node, time: this.#wallTimeOf(event), index: event.index }),
+      )
+    if (fault) return this.#verdicts.rejected(next, { ...fault, path: [] })
+    if (failed) return this.#doubt(next) ?? this.#verdicts.violated(next, failed)
     this.#extent.events++
     return undefined
   }
@@ -352,45 +377,21 @@ export class Pass {
     return 'again'
   }
 
-  #violated(next: Located, { property, why, site }: Violation): Judgement {
-    const unordered = this.#causality.unorderedAt(next.event.time + this.#stretchOf(next.event).offset)
-    if (!unordered)
-      return this.#rejected(next, { why: `${property} does not hold after this event: ${why}`, path: [], site })
-    const [one, other] = unordered
-    const doubt = `the clocks of node ${one} and node ${other} agree, which only the traces of the other nodes can show`
-    return this.#undetermined([`${property} does not hold after ${placeOf(next.at)} if ${doubt}`], [])
-  }
-
   #verdict(): Judgement {
     const { since, until } = this.#selection
-    const own = this.#checkers.own?.verdict(this.#coverage(), this.#since)
-    if (this.#damage.length > 0 && own?.judgement !== 'rejected') return this.#undetermined([damaged], this.#damage)
+    const own = this.#checkers.own?.verdict(this.#verdicts.coverage(), this.#since)
+    if (this.#damage.length > 0 && own?.judgement !== 'rejected')
+      return this.#verdicts.undetermined([damaged], this.#damage)
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
-      return this.#undetermined([noEvents], [])
+      return this.#verdicts.undetermined([noEvents], [])
     if (own) return own
     const broken = this.#checkers.broken()
-    if (broken.length === 0) return { judgement: 'accepted', ...this.#coverage() }
-    return { judgement: 'undetermined', reasons: broken.map(sayBroken), diagnostics: [], ...this.#coverage([]) }
-  }
-
-  #rejected(next: Located, refusal: Refusal): Judgement {
-    const rejection = rejectionOf(next, this.#stretchOf(next.event).header.incarnation, refusal)
+    if (broken.length === 0) return { judgement: 'accepted', ...this.#verdicts.coverage() }
     return {
-      judgement: 'rejected',
-      rejection: { ...rejection, time: this.#wallTimeOf(next.event) },
-      ...this.#coverage(),
-    }
-  }
-
-  #undetermined(reasons: readonly string[], diagnostics: readonly Diagnostic[]): Judgement {
-    return { judgement: 'undetermined', reasons, diagnostics, ...this.#coverage() }
-  }
-
-  #coverage(broken: readonly string[] = this.#checkers.broken().map(noteBroken)): Coverage {
-    return {
-      ...this.#extent.coverage(this.#stretches, this.#checkers.own?.checker.model),
-      properties: this.#checkers.properties(),
-      notes: [...broken, ...this.#extent.notes, ...this.#checkers.notes()],
+      judgement: 'undetermined',
+      reasons: broken.map(sayBroken),
+      diagnostics: [],
+      ...this.#verdicts.coverage([]),
     }
   }
 }

@@ -1,3 +1,4 @@
+import type { RecordedActivityState } from '../../../gen/cluster/models/evidence.ts'
 import {
   type AnyMachine,
   Breach,
@@ -13,13 +14,14 @@ import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
 import { type ConditionWorld, compileConditions } from './conditions.ts'
 import { layersOf } from './layers/layers.ts'
-import { type Situation, unprovenStarts } from './layers/promises.ts'
+import type { Situation } from './layers/promises.ts'
 import { Scope } from './layers/scope.ts'
 import { fieldsOf, layoutIn, type MachineFields, type StackLayout } from './layouts.ts'
 import { modelFor } from './model-choice.ts'
 import type { PropertyChecker, Violation } from './property-checker.ts'
 import { actorPrefix, readsOf, restrictToActor } from './reads.ts'
 import { type Fields, failedAssertion } from './violations.ts'
+import { secondPrimaryBy, unknownRoles } from './warnings.ts'
 
 interface CheckerOptions {
   readonly program: TProgram
@@ -157,8 +159,14 @@ class Properties {
       notes: () => [
         ...this.#skipped,
         ...(this.#scope?.notes(this.#names()) ?? []),
-        ...(this.#scope ? unprovenStarts(this.#situation()) : []),
+        ...unknownRoles(this.#activity()).flatMap(one => one.note ?? []),
       ],
+      warnings: () => unknownRoles(this.#activity()),
+      secondPrimaries: (node, signals) =>
+        signals.flatMap(one => {
+          const activity = one.kind === 'Finished' && this.#activity()
+          return (activity && secondPrimaryBy(one, node, activity)) || []
+        }),
       runs: (node, isReal) => {
         this.#stacks.set(node.self, node.stack)
         this.#withdraw(this.#scope?.runs(node, isReal) ?? [])
@@ -186,6 +194,11 @@ class Properties {
   /** The monitors and invariants that are being evaluated. */
   #names(): string[] {
     return [...this.#monitors.map(one => one.machine.name), ...this.#invariants.map(one => one.property.name)]
+  }
+
+  #activity(): RecordedActivityState | undefined {
+    const monitor = this.#scope && this.#monitors.find(one => one.machine.name === 'RecordedActivity')
+    return monitor?.state as RecordedActivityState | undefined
   }
 
   #withdraw(names: readonly string[]): void {
@@ -225,6 +238,7 @@ class Properties {
       this.#up.add(node)
       this.#regroup()
     }
+    this.#scope?.heard(signals)
     // Monitors get every signal, because a violation before the window does not end the check.
     const violation = signals.map(signal => this.#notifyMonitors(signal, node)).find(Boolean)
     if (violation) return violation

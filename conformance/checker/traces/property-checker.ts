@@ -2,12 +2,16 @@ import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { Node, NodeState } from '../../../src/core/stack.ts'
 import type { BrokenProperty } from '../broken-properties.ts'
 import type { Rejection } from './judgement.ts'
+import type { SecondPrimary, Warning } from './warnings.ts'
 
 /** Checks monitors and invariants over all nodes, event by event. */
 export interface PropertyChecker {
   /** The properties that the events so far could have violated, and why the others could not. */
   readonly properties: () => readonly string[]
   readonly notes: () => readonly string[]
+  readonly warnings?: () => readonly Warning[]
+  /** What the monitors of resources have found in the step that `after` has just taken. */
+  readonly secondPrimaries?: (node: NodeId, signals: readonly Named[]) => readonly SecondPrimary[]
   /** Registers a node before its first event. `isReal`: a process has recorded it, and not a simulation of a model. */
   readonly runs?: (node: Node, isReal: boolean) => void
   /** The assertions of monitors that raised a runtime error. The others were still checked. */

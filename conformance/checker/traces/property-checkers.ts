@@ -5,6 +5,7 @@ import type { Release } from './linked-release.ts'
 import { OwnRun } from './own-run.ts'
 import type { PropertyChecker } from './property-checker.ts'
 import type { Stretch } from './stretch.ts'
+import type { Warning } from './warnings.ts'
 
 /** Whether the steps of a node are certainly missing from what a checker sees, or only may be. */
 type Missing = 'certainly' | 'possibly'
@@ -103,6 +104,10 @@ export class PropertyCheckers {
 
   notes(): string[] {
     return [...new Set([...this.#notes, ...this.#checkers().flatMap(one => one.notes())])]
+  }
+
+  warnings(): Warning[] {
+    return this.#checkers().flatMap(one => one.warnings?.() ?? [])
   }
 
   broken(): BrokenProperty[] {

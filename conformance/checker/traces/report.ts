@@ -1,6 +1,6 @@
 import pc from 'picocolors'
 import type { Judgement, Rejection } from './judgement.ts'
-import { plural, runtimeLines, timeText } from './runtime/report.ts'
+import { plural, runtimeLines, specialLines, timeText } from './runtime/report.ts'
 import { rules } from './runtime/rules.ts'
 
 /** Formats a verdict as the command prints it. */
@@ -22,11 +22,16 @@ export function report(judgement: Judgement): string {
       for (const { file, span, code, message } of judgement.diagnostics)
         lines.push(`  ${file}:${span.line}:${span.column}: error ${code}: ${message}`)
   }
+  lines.push(...specialLines(judgement))
   if (properties.length > 0) lines.push(`  checked against: ${properties.join(', ')}`)
   lines.push(...ofModel(judgement))
   lines.push(...runtimeLines(judgement))
   if (unverified > 0) lines.push(`  ${plural(unverified, 'message')} came from nodes without a trace of that time`)
-  for (const note of [...notes, ...(judgement.unobserved ?? [])]) lines.push(`  not checked: ${note}`)
+  const { unobserved = [], limits = [], warnings = [] } = judgement
+  const isOwn = (note: string): boolean => !limits.includes(note) && !warnings.some(one => one.note === note)
+  for (const note of [...notes, ...unobserved].filter(isOwn)) lines.push(`  not checked: ${note}`)
+  if (limits.length > 0)
+    lines.push('  standing limits, which every run has:', ...limits.map(one => `    not checked: ${one}`))
   return `${lines.join('\n')}\n`.replace(/(?<=\b(?:node|from|to) )\d+\b/g, id => judgement.addresses?.[id] ?? id)
 }
 

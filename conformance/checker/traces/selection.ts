@@ -1,6 +1,7 @@
 import type { Named } from '../../../src/core/machine.ts'
 import { changedFields, encodeEffects } from '../../../src/trace/events.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
+import type { Instant } from '../../../src/trace/instants.ts'
 import type { LineLocation } from '../../../src/trace/read.ts'
 import type { Window } from '../../../src/trace/segments.ts'
 import type { Replayed } from './incarnation.ts'
@@ -12,6 +13,8 @@ export interface Selection extends Window {
   readonly visitor?: () => (event: Event, header: Header) => void
   /** Called at the beginning of each pass, as `visitor` is. */
   readonly follower?: () => Follower
+  /** The time of a reading on a time base that all nodes share, if an earlier replay has found one. It orders concurrent events. */
+  readonly timeOf?: ((instant: Instant) => number) | undefined
   /** Called with a header whose machines no known release has. */
   readonly onUnknown?: (header: Header) => void
 }
@@ -28,12 +31,10 @@ export interface Follower {
   readonly arrived?: ((sender: Stretch, sentAt: number, receiver: Stretch) => void) | undefined
 }
 
-/** An event as a full trace has it, without its digest, and at the time of the system clock. */
-export function withResults(event: Event, stretch: Stretch, replayed: Replayed): Event {
-  return new ReplayedEvent(event, stretch, replayed)
-}
-
-/** What a visitor gets. The results are encoded on demand, since that costs more than the replay. */
+/**
+ * What a visitor gets: an event as a full trace has it, without its digest, and at the time of the system clock. The results are encoded
+ * on demand, since that costs more than the replay.
+ */
 export class ReplayedEvent implements Event {
   readonly node: Event['node']
   readonly index: number
@@ -42,9 +43,12 @@ export class ReplayedEvent implements Event {
   readonly digest: string
   readonly stretch: Stretch
   readonly replayed: Replayed
+  /** When its message was sent, if the traces prove that. */
+  readonly sent: Instant | undefined
   readonly #recorded: Event
 
-  constructor(event: Event, stretch: Stretch, replayed: Replayed) {
+  constructor(event: Event, stretch: Stretch, replayed: Replayed, sent?: Instant) {
+    this.sent = sent
     this.node = event.node
     this.index = event.index
     this.time = event.time + stretch.clockStep

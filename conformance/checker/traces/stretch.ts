@@ -51,6 +51,15 @@ export function hasLostState({ header, previous }: Stretch): boolean {
   return header.incarnation < previous.header.incarnation || (header.resumes?.index ?? 0) < previous.life.nextIndex()
 }
 
+/** Why a process has started without the state that the node had, as a clause. */
+export function lossOf(stretch: Stretch): string | undefined {
+  const { lost, resumes } = stretch.header
+  if (lost !== undefined) return resumes ? undefined : lost.slice(0, 200)
+  return hasLostState(stretch) && !hasMoved(stretch)
+    ? 'its state folder was lost, replaced or restored from a copy'
+    : undefined
+}
+
 export const isFloating = ({ header }: Stretch): boolean => header.config.Candidacy?.floating === true
 
 /** Whether it belongs to a floating ticket member that has started on another host, whose state folder counts its own starts. */

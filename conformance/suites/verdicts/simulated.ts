@@ -20,6 +20,7 @@ export interface RecordedRun {
   readonly run: Run
   /** The names of the machines that have a store. */
   readonly machines: readonly string[]
+  readonly recordings: readonly Recording[]
   /** Checks the stores as `muster conform` does with the trial's specs, without those of these machines. */
   readonly check: (without?: readonly string[]) => Promise<readonly Verdict[]>
 }
@@ -50,21 +51,29 @@ export async function withRecordedRun<T>(trial: Scheduled, use: (recorded: Recor
     return { machine: store.machine.name, recording, files: writeStore(store, folder) }
   })
 
-  async function check(without?: readonly string[]): Promise<readonly Verdict[]> {
+  function recordingsOf(without?: readonly string[]): Recording[] {
     const kept = written.filter(one => !without?.includes(one.machine) && one.files.length > 0)
-    const recordings = [...new Set(kept.map(one => one.recording))]
+    return [...new Set(kept.map(one => one.recording))]
       .sort()
       .map((name): Recording => ({ name, files: kept.flatMap(one => (one.recording === name ? one.files : [])) }))
+  }
+
+  async function check(without?: readonly string[]): Promise<readonly Verdict[]> {
     shipped ??= shippedRelease()
     const release = { ...(await shipped), machineOf: trial.spec }
     const checkFiles: CheckFiles = async (files, selection) => conform(files, release, selection)
-    const verdicts = await checkRecordings(recordings, checkFiles)
+    const verdicts = await checkRecordings(recordingsOf(without), checkFiles)
     if (typeof verdicts === 'string') throw new Error(verdicts)
     return verdicts
   }
 
   try {
-    return await use({ run, machines: [...new Set(written.map(one => one.machine))], check })
+    return await use({
+      run,
+      machines: [...new Set(written.map(one => one.machine))],
+      recordings: recordingsOf(),
+      check,
+    })
   } finally {
     if (!process.env.MUSTER_KEEP) rmSync(folder, { recursive: true })
   }

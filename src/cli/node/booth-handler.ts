@@ -16,7 +16,7 @@ const week = 7 * 86_400_000
 
 /** Runs a ticket's handler with the environment that boothd sets. The programs of a folder run in name order, until one fails. */
 export function handlerRunner({ address, name, file }: HandlerOptions): RunHandler {
-  return async ({ ticket, command, expires, signal }) => {
+  return async ({ ticket, command, expires, signal, onExit }) => {
     const [target = '', ...args] = command
     const env = {
       ...(process.env as Record<string, string>),
@@ -31,6 +31,7 @@ export function handlerRunner({ address, name, file }: HandlerOptions): RunHandl
       until: realAgents.clock.now() + week,
       signal,
       holds: (): void => undefined,
+      witness: onExit && (() => ({ exited: onExit, survived: (): void => undefined })),
     }
     try {
       for (const program of programsOf(path.resolve(target))) {

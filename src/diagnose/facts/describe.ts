@@ -82,6 +82,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   'waits-for-all': e => `${e.host} waited for ${e.name ?? 'all nodes'} before it would take quorum (wait_for_all)`,
   started: e => `${daemon(e)} started on ${e.node}`,
   adopted: e => (e.by ? `${e.by} became the parent of ${e.node}` : `${e.node} had no parent`),
+  noted: e => `${e.reason}`,
   'trace-gap': e => `the trace of ${e.node} has a gap of ${spanOf(e)}: ${e.reason}`,
   reformed: e => `${e.node} formed a new ring`,
   restarted: e => `${daemon(e)} started again on ${e.node}, and no stop is logged before that`,

@@ -54,7 +54,7 @@ type NodeKind =
   | ('locks-blocked' | 'locks-merged' | 'split-brain' | 'peer-disconnected' | 'peer-connected' | 'replica-unusable')
   | ('error' | 'warning' | 'remark' | 'reported' | 'setting' | 'reloaded' | 'reload-failed')
   | ('corosync-regained' | 'split-brain-resolved' | 'replica-quorate' | 'node-removed' | 'peer-handshake')
-  | ('locks-fenced' | 'adopted' | 'trace-gap' | 'restarted' | 'plan-failed' | 'plan-succeeded')
+  | ('locks-fenced' | 'adopted' | 'trace-gap' | 'restarted' | 'plan-failed' | 'plan-succeeded' | 'noted')
 type ResourceKind =
   | ('operation-failed' | 'operation-timeout' | 'failure-on-record' | 'operation-done' | 'agent-error' | 'agent-output')
   | ('banned' | 'active-twice' | 'planned' | 'attribute' | 'configured' | 'input-saved' | 'failure-noted' | 'barred')

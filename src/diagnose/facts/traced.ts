@@ -1,10 +1,11 @@
 import type { Entry } from '../../history/entries.ts'
 import { type History, subjectOf } from '../../history/history.ts'
 import type { Account } from '../../history/incidents.ts'
-import { within } from '../../history/periods.ts'
-import { isoText } from '../../history/words.ts'
+import { momentOf } from '../../history/moments.ts'
+import { overlapping, union, within } from '../../history/periods.ts'
+import { entryText, isoText } from '../../history/words.ts'
 import { groupedBy } from '../grouped.ts'
-import type { Told } from '../told.ts'
+import { ofTrace, type Told } from '../told.ts'
 import { type Fact, type FactKind, minute, type Stated, skew } from './fact.ts'
 import { factIn } from './match.ts'
 
@@ -20,7 +21,11 @@ const mostFacts = 20_000
 /** Every time zone is a multiple of this ahead of UTC. */
 const zoneMs = 15 * minute
 
-/** Adds the facts of a history to those of the logs, and drops the lines of Muster's daemons that say the same. */
+/** The history has these facts too, so a daemon's log adds nothing to them while it is traced. */
+const ofHistory =
+  /^(?:started|node-(?:joined|lost|shutdown)|quorum-(?:gained|lost)|contact-lost|planned|unplaced|operation-\w+|running|fence-(?:wanted|requested|failed)|fenced|ticket-(?:lost|granted)|adopted|configured|stalled|save-slow|trace-gap)$/
+
+/** Adds the entries of a history to the facts of the logs, for the list of events. They replace what the daemons have logged of them. */
 export function withTraces(logged: readonly Fact[], account: Account | undefined): Traced {
   if (!account) return { facts: logged, toldOf: new Map(), notes: [] }
   const { history } = account
@@ -30,21 +35,25 @@ export function withTraces(logged: readonly Fact[], account: Account | undefined
   const stated = history.entries.flatMap(entry => {
     const host = history.nameOf(entry.by)
     return statedBy(history, entry, members).map((fact): Fact => {
-      const at = 'until' in entry && /^(?:action|stall|slow-save)$/.test(entry.kind) ? entry.until : entry.at
-      const told = { file: `trace of ${host}`, line: entry.index, time: isoText(at), at }
+      const at = fact.kind === 'fence-requested' ? entry.at : momentOf(history, entry).from
+      const told = { file: ofTrace + host, line: entry.index, time: isoText(at), at }
       if (!toldOf.has(entry)) toldOf.set(entry, told)
       const device = devices.has(fact.resource ?? '') && ({ isDevice: true } as const)
       return { node: history.nameOf(subjectOf(entry)), ...fact, ...device, program: 'muster', host, told, at, order: 0 }
     })
   })
-  const all = stated.filter(one => one.at >= account.from - skew)
+  const all = stated.filter(one => one.at >= account.from - skew).sort((a, b) => a.at - b.at)
   const traced = all.slice(-mostFacts)
   const alike = groupedBy(traced, signatureOf)
   const own = logged.filter(one => one.program === 'muster')
   const offset = offsetOf(own, alike)
-  const isTraced = (one: Fact): boolean =>
-    one.program === 'muster' &&
-    within(alike.get(signatureOf(one)) ?? [], one.at - offset - skew, one.at - offset + skew).length > 0
+  const periodsOf = (lives: readonly Entry<'traced'>[]) => union(lives.map(({ at, until }) => ({ from: at, until })))
+  const ofHosts = new Map(history.machines.map(({ name, key }) => [name, periodsOf(history.all('traced', key))]))
+  const ofAny = periodsOf(history.all('traced'))
+  const isTraced = ({ program, kind, host, at }: Fact): boolean =>
+    program === 'muster' &&
+    ofHistory.test(kind) &&
+    overlapping(ofHosts.get(host) ?? ofAny, { from: at - offset - skew, until: at - offset + skew }).length > 0
   const notes = [
     ...history.notes,
     ...(offset % (24 * 60 * minute) === 0 ? [] : ['Times from traces are in UTC, and those of the logs are not.']),
@@ -131,6 +140,10 @@ function statedBy(history: History, entry: Entry, members: Map<string, readonly 
       return fact('adopted', entry.parent ? { by: nameOf(entry.parent) } : {})
     case 'cib':
       return fact('configured')
+    case 'command':
+    case 'state-lost':
+    case 'second-primary':
+      return fact('noted', { reason: entryText(history, entry) ?? '' })
     case 'stall':
       return fact('stalled', { span })
     case 'slow-save':

@@ -1,3 +1,4 @@
+import type { Moment } from '../../history/moments.ts'
 import { type Fact, followsForCertain, isOfFenceDevice, skew } from '../facts/fact.ts'
 import { type Checked, type Claim, check, supported } from '../state/claims.ts'
 import type { State } from '../state/state.ts'
@@ -24,6 +25,20 @@ export interface Answer {
   readonly chain: readonly Link[]
   /** The statements about what the input leaves open. */
   readonly unknown: readonly string[]
+  /** Only an answer from traces has these. Times are milliseconds since 1970. */
+  readonly moments?: readonly (Moment & { readonly text: string })[]
+  readonly outages?: readonly TracedOutage[]
+}
+
+export interface TracedOutage {
+  readonly resource: string
+  readonly left: string
+  readonly reached: string | null
+  readonly began: Moment
+  readonly ended: Moment | null
+  /** The bounds on its length in milliseconds. `most` is `null` if the traces give none. */
+  readonly least: number
+  readonly most: number | null
 }
 
 const mostAdvice = 2

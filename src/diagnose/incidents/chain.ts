@@ -36,8 +36,15 @@ export function chainOf({ path, parts, severity }: Incident, context: readonly F
   const guessedFrom = path.findIndex(({ stated }) => !stated) + 1
   const certain = new Set([...own.slice(0, guessedFrom).flat(), ...effects, ...context])
   const facts = [...new Set([...own.flat(), ...effects, ...context])].sort((a, b) => a.order - b.order)
+  // A node that returns while its fencing is pending has not recovered: it is still to be fenced.
+  const awaitsFencing = ({ kind, node, order }: Fact) =>
+    kind === 'node-joined' &&
+    facts.findLast(one => one.node === node && one.order < order && /^fence(?:d|-wanted)$/.test(one.kind))?.kind ===
+      'fence-wanted'
   const roleOf = (fact: Fact) =>
-    context.includes(fact) ? 'context' : (roles.find(([, kinds]) => kinds.test(fact.kind))?.[0] ?? 'trigger')
+    context.includes(fact) || awaitsFencing(fact)
+      ? 'context'
+      : (roles.find(([, kinds]) => kinds.test(fact.kind))?.[0] ?? 'trigger')
   const links = [...groupedBy(facts, describe)].flatMap(([text, [fact]]): Link[] =>
     fact ? [{ role: roleOf(fact), text, told: [fact.told], ...(!certain.has(fact) && { inferred: true }) }] : [],
   )

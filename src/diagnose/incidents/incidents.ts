@@ -3,6 +3,7 @@ import { type Aspect, ranking } from '../state/aspects.ts'
 import type { Outage } from '../state/outages.ts'
 import type { Period } from '../state/periods.ts'
 import { aftermath, type State } from '../state/state.ts'
+import { isOfTrace } from '../told.ts'
 import { type Account, type Severity, severities } from './account.ts'
 import { followShutdown } from './catalogue.ts'
 import { accountOf } from './general.ts'
@@ -38,8 +39,11 @@ export function incidentsIn(
     accounts.set(period, account)
     return account
   }
+  // The history finds the incidents of traces.
+  const isLogged = (period: Period): boolean => !isOfTrace(period.first)
   const candidates = ranking
     .flatMap(aspect => (aspect === 'status' ? state.periods(aspect) : latestFirst(aspect, state)))
+    .filter(isLogged)
     .map(period => candidateOf(period, explain))
     .sort((a, b) => rank(a) - rank(b))
   const owners = new Map<Period, Incident>()
@@ -63,7 +67,7 @@ export function incidentsIn(
   }
   return {
     incidents: outageFirst(presentFirst(incidents, state), outages, state).sort((a, b) => survivals(b) - survivals(a)),
-    unexplained: state.periods(ranking).length - candidates.length,
+    unexplained: state.periods(ranking).filter(isLogged).length - candidates.length,
   }
 }
 

@@ -91,7 +91,7 @@ function mentions({ reason = '' }: Fact, { period: { first } }: Account): boolea
 }
 
 const ofHost = (['memory', 'storage', 'kernel', 'card'] as const).flatMap(aspect => aspects[aspect].bad)
-const hostTroubles: readonly FactKind[] = ['administered', ...ofHost, 'clock-stepped', 'backup', 'load']
+export const hostTroubles: readonly FactKind[] = ['administered', ...ofHost, 'clock-stepped', 'backup', 'load']
 
 /** Whether an error is only the output of an agent that the result of its operation repeats. */
 function isReasonOfFailure({ reason = '', host, at }: Fact, state: State): boolean {

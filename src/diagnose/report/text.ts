@@ -12,7 +12,7 @@ import { clockOf } from '../incidents/sentences.ts'
 import type { ReplayedAnswer } from '../replay/replay.ts'
 import { replayText } from '../replay/text.ts'
 import { troubleLines } from '../status/status.ts'
-import type { Statement, Told } from '../told.ts'
+import { isOfTrace, type Statement, type Told } from '../told.ts'
 
 /** How many further answers, explained answers and events are printed, by default and with `--verbose`. */
 const brief = { named: 5, explained: 1, events: 0 }
@@ -33,6 +33,8 @@ const isFault = ({ severity }: ReplayedAnswer): boolean => severity === 'fault'
 export interface Context {
   /** Lines to print at the end. */
   readonly more?: readonly string[]
+  /** What is special about the traces. It follows the first five lines. */
+  readonly warnings?: readonly string[] | undefined
   /** The files that were read, which may have no line that is cited. */
   readonly files?: readonly string[]
   /** A file was not read, so the report does not call the cluster well. */
@@ -64,9 +66,14 @@ export function reportDiagnosis(diagnosis: Diagnosis, isVerbose: boolean, contex
   const state = opening.startsWith('No ') && first?.severity === 'possible' ? diagnosis.state : []
   const also = [...next.map(one => summaryOf(one, cite)), ...state.map(({ text, told }) => `${text} ${cite(told)}`)]
   const fifth = labelled('Also', [...also, countsOf(unnamed, next.length > 0, isVerbose)].join(' ').trim())
+  const warnings = (context.warnings ?? []).map(one => labelled('Note', one))
   const omitted = `${dropped} of the oldest events were not explained: give a shorter span of the logs for those.`
   return paragraphs([
-    [...(isHealthy ? healthLines(diagnosis, answers, isPartial, cite) : answerLines(first, cite, opening)), fifth],
+    [
+      ...(isHealthy ? healthLines(diagnosis, answers, isPartial, cite) : answerLines(first, cite, opening)),
+      fifth,
+      ...warnings,
+    ],
     isHealthy || isReported(first) ? [] : detailLines(first, cite),
     ...explained.map(one => [...answerLines(one, cite), ...detailLines(one, cite)]),
     named.map((one, i) => `${i === 0 ? 'Further events:\n' : ''}  ${summaryOf(one, cite)}`),
@@ -189,7 +196,7 @@ function healthLines(
   const isDoubtful = error || isPartial || missingTraces || outages.length > 0 || shown.some(isOff)
   const isWell = !isDoubtful && (state.length > 0 || answers.some(isReported))
   const isLogged = timeline.some(({ program }) => !/^(?:status|configuration)$/.test(program))
-  const sources = timeline.some(({ told }) => told.file.startsWith('trace of ')) ? 'these records' : 'these logs'
+  const sources = timeline.some(isOfTrace) ? 'these records' : 'these logs'
   const where = isPartial ? 'the files that were read' : isLogged ? sources : 'this output'
   const verdict = `${isWell ? 'Muster recognises nothing wrong with the cluster' : 'No incident of the cluster was recognised'} in ${where}${missingTraces ? `, but ${missingTraces}` : ''}.`
   const stops = answers.filter(({ fact }) => /shutdown|^stopped|^node-lost/.test(fact?.kind ?? ''))

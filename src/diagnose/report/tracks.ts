@@ -42,9 +42,9 @@ export function tracksOfLogs(
     }),
   )
   const shown = answers.map(({ chain, what, severity }): Shown | undefined => {
-    const links = chain.flatMap(({ role, text, told }) => {
+    const links = chain.flatMap(({ role, text, told }, step) => {
       const at = timeOf(told[0])
-      return at === undefined || role === 'outage' || role === 'context' ? [] : { role, at, text }
+      return at === undefined || role === 'outage' || role === 'context' ? [] : { role, at, text, number: step + 1 }
     })
     // The first trigger and decision, and the last fencing and recovery, stand for the others.
     const events = links.filter(
@@ -53,7 +53,7 @@ export function tracksOfLogs(
     )
     const [from, until] = [links[0]?.at, links.at(-1)?.at]
     if (from === undefined || until === undefined) return undefined
-    const flags = events.slice(0, mostFlags).map(({ at, text }) => ({ at, text }))
+    const flags = events.slice(0, mostFlags).map(({ role, ...flag }) => flag)
     return {
       from,
       until,

@@ -17,7 +17,7 @@ export async function replayed(folders: readonly string[], options: HistoryOptio
 }
 
 export function sentencesOf(account: Account): string[] {
-  return account.incidents.map(one => summaryOf(account, one).sentence)
+  return account.incidents.map(one => summaryOf(account, one).headline)
 }
 
 /** Copies a simulated run, in which the one segment of a node then ends at `until`. `last` may replace the input of its next event. */

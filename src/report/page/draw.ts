@@ -104,9 +104,10 @@ export function drawFlags(
   frame: Frame,
 ): { flags: HTMLElement[]; lines: HTMLElement[]; height: number } {
   const ends: number[] = []
-  const drawn = events.flatMap(({ at, text }, i) => {
+  const drawn = events.flatMap(({ at, latest, number, text }, i) => {
     if (at < frame.from || at > frame.until) return []
-    const brief = text.replace(/ \((?![^)]*\) (?:lost|took|gave)).*/, '').slice(0, 90)
+    const dated = latest === undefined ? text : `after this, ${text}`
+    const brief = dated.replace(/ \((?![^)]*\) (?:lost|took|gave)).*/, '').slice(0, 90)
     const [x, width] = [frame.x(at), Math.min(widthOf(brief) + 32, frame.width)]
     const left = x + width > frame.width ? Math.max(0, x - width) : x
     const free = ends.findIndex(end => end + 4 <= left)
@@ -115,14 +116,18 @@ export function drawFlags(
     const flag = make(
       'div',
       left < x ? 'flag flipped' : 'flag',
-      make('b', 'number', `${i + 1}`),
+      make('b', 'number', `${number ?? i + 1}`),
       make('span', '', brief),
     )
     flag.title = text
     const pole = placed(make('div', 'pole'), { left: x, top: line * 20 + 2 })
     return {
       flag: [pole, placed(flag, { left, width, top: line * 20 + 2 })],
-      line: placed(make('div', 'pole'), { left: x, top: 0 }),
+      line: placed(make('div', latest === undefined ? 'pole' : 'pole wide'), {
+        left: x,
+        top: 0,
+        ...(latest !== undefined && { width: frame.x(Math.min(latest, frame.until)) - x }),
+      }),
     }
   })
   return {

@@ -50,6 +50,8 @@ function frameOf(): Frame {
 
 function show({ from, until }: Span): void {
   const width = plot.clientWidth
+  // A hidden or resizing page has no width, from which no time could be computed again.
+  if (width === 0) return
   const extent: [[number, number], [number, number]] = [
     [0, 0],
     [width, 1],

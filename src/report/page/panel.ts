@@ -13,9 +13,9 @@ function table(rows: readonly (readonly Cell[])[], heads: readonly string[] = []
 }
 
 export function eventsOf({ events }: Shown): Node[] {
-  const rows = events.map(({ at, text, step }, i) => [
-    make('b', 'number', `${i + 1}`),
-    make('time', '', timeText(at)),
+  const rows = events.map(({ at, latest, number, text, step }, i) => [
+    make('b', 'number', `${number ?? i + 1}`),
+    make('time', '', latest === undefined ? timeText(at) : `between ${timeText(at)} and ${timeText(latest)}`),
     text,
     stepsButton(step, 'steps') ?? '',
   ])

@@ -6,7 +6,7 @@ import type { Look, Tracks } from './tracks.ts'
 export interface Chart {
   readonly tracks: Tracks
   /** Logs have none. */
-  readonly verdict?: { readonly judgement: string; readonly text: string }
+  readonly verdict?: { readonly judgement: string; readonly text: string; readonly warnings?: readonly string[] }
   /** The page of each recording's sequence diagram, with the times of its first and last step. */
   readonly diagrams?: readonly {
     readonly recording: string
@@ -31,13 +31,14 @@ const legend: readonly (readonly [Look, string])[] = [
 ]
 const signs: Readonly<Record<string, string>> = { accepted: '✓', rejected: '✕' }
 
-/** The verdict and the incident, in a sentence each. */
+/** The verdict, what is special about these traces, and the headline of the incident. */
 export function summaryHtml({ tracks: { incidents, opening }, verdict }: Chart): string {
   if (!verdict) return ''
-  const { judgement, text } = verdict
+  const { judgement, text, warnings = [] } = verdict
   const sentence = incidents[opening]?.sentence ?? 'The traces show no fault and no outage.'
   return `<section id="summary">
 <p id="verdict"><b class="${xml(judgement)}">${signs[judgement] ?? '?'} ${xml(judgement)}</b> ${xml(text)}</p>
+${warnings.map(one => `<p class="warning">${xml(one)}</p>`).join('')}
 <p id="incident" aria-live="polite">${xml(sentence)}</p>
 </section>`
 }

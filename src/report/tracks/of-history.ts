@@ -2,6 +2,7 @@ import { groupedBy } from '../../core/lists.ts'
 import type { Entry, Key, Period } from '../../history/entries.ts'
 import { type History, isOfTicket } from '../../history/history.ts'
 import { type Account, type Incident, isGrave, latestOf } from '../../history/incidents.ts'
+import { isWide, lossOfContact } from '../../history/moments.ts'
 import { union, without } from '../../history/periods.ts'
 import { summaryOf } from '../../history/summary.ts'
 import { ticketOf } from '../../history/watch-tickets.ts'
@@ -73,13 +74,18 @@ function allTracksOf(account: Account, rejected: Rejected | undefined): Tracks {
 
 function shownOf(account: Account, incident: Incident): Shown {
   const { history } = account
-  const { sentence, events } = summaryOf(account, incident)
+  const { headline: sentence, events } = summaryOf(account, incident)
   return {
-    from: Math.min(incident.from, events[0]?.at ?? incident.from),
+    from: Math.min(incident.from, events[0]?.moment.from ?? incident.from),
     until: incident.until,
     sentence,
     severity: !isGrave(incident) ? 'minor' : incident.outages.length > 0 ? 'outage' : 'fault',
-    events: events.map(({ at, text, entry }) => ({ at, text, step: linkTo(history, { by: entry.by, at }) })),
+    events: events.map(({ moment, text, entry }) => ({
+      at: moment.from,
+      ...(isWide(moment) && { latest: moment.until }),
+      text,
+      step: linkTo(history, { by: entry.by, at: moment.from }),
+    })),
     outages: incident.outages.map(one => {
       const target = one.reached ? history.nameOf(one.reached) : one.mayBeShorter ? 'unknown' : 'not started yet'
       const move = `${history.nameOf(one.left)} → ${target}`
@@ -121,7 +127,7 @@ function ticketTracks(history: History): Track[] {
   const all = [
     ...leases.flatMap(one => {
       const until = Math.min(one.until, history.until)
-      const since = one.unheard?.since
+      const since = lossOfContact(history, one)?.until
       if (one.ending !== 'expired' || since === undefined) return owned({ from: one.at, until }, one)
       const { ticket, bar } = owned({ from: since, until }, one)
       return [

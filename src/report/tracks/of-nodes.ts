@@ -57,8 +57,9 @@ export function machineTrack(history: History, machine: Machine): Track {
     bars: [...states.map(one => ({ ...one, lane: 0 })), ...inLanes(busy, 1)],
     marks: [
       ...marks('cib', 'change'),
+      ...marks('command', 'change'),
       ...marks('shutdown', 'stop'),
-      ...(['halt', 'rejection'] as const).flatMap(one => marks(one, 'failure')),
+      ...(['halt', 'rejection', 'state-lost', 'second-primary'] as const).flatMap(one => marks(one, 'failure')),
       ...history.all('fencing', key).flatMap(one => (one.isDone ? [] : markOf(one, 'failure'))),
     ],
   }
@@ -96,10 +97,7 @@ function absenceBars(history: History, { key }: Machine, absence: Period): Loose
     return [bar(absence, 'stopped', 'stopped', 'The daemon had stopped cleanly.')]
   if (from <= history.from && next?.isStart) return [bar(absence, 'stopped', 'not started')]
   const fenced = within(history.all('fencing', key), from, until).find(one => one.isDone)
-  const call = within(history.all('fence-call', key), from - 600_000, fenced?.at ?? 0).findLast(
-    one => one.result === 'done',
-  )
-  const off = fenced && Math.max(from, Math.min(fenced.at, call && call.until > from - 2000 ? call.until : fenced.at))
+  const off = fenced?.at
   const isMissed = fenced !== undefined || within(history.all('lost', key), from, until).length > 0
   const unknown = isMissed
     ? bar(

@@ -1,12 +1,12 @@
 import { groupedBy } from '../../core/lists.ts'
+import { outageText } from '../../history/costs.ts'
 import type { Entry } from '../../history/entries.ts'
 import type { History } from '../../history/history.ts'
 import type { Account } from '../../history/incidents.ts'
 import type { Outage } from '../../history/outages.ts'
 import { firstWhere } from '../../history/periods.ts'
 import type { Service, Stay } from '../../history/services.ts'
-import { outageText } from '../../history/summary.ts'
-import { downText, lacksText, lengthText, phasesText } from '../../history/words.ts'
+import { downText, lacksText, phasesText, phaseText } from '../../history/words.ts'
 import { colourOf, inLanes, type LooseBar, lanesIn, linkTo } from './layout.ts'
 import { detailsOf } from './of-nodes.ts'
 import type { Bar, Look, Mark, Track } from './tracks.ts'
@@ -173,8 +173,8 @@ function outageBars(history: History, outage: Outage, lane: number): Bar[] {
         : `down ${downText(outage).replace(/^an /, 'for an ')}`,
       details: { title: outageText(history, outage), rows, step },
     },
-    ...phases.map(({ name, ...period }): Bar => {
-      const label = `${name} ${lengthText(period.until - period.from)}`
+    ...phases.map((phase): Bar => {
+      const [label, { name, isBound, ...period }] = [phaseText(phase), phase]
       const details = { title: `${outage.name}: ${label}`, rows: [['Meaning', meanings[name]] as const, ...rows] }
       return { ...period, lane, look: 'phase', label, details: { ...details, step: { ...step, at: period.from } } }
     }),

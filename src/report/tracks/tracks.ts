@@ -73,8 +73,18 @@ export interface Shown extends Span {
   /** `outage` also stands for a rejected step, and for a fault whose effect is unknown. After a `fault`, all resources kept running. */
   readonly severity: 'outage' | 'fault' | 'minor'
   /** Each is drawn as a numbered line across all tracks. */
-  readonly events: readonly { readonly at: number; readonly text: string; readonly step?: StepLink | undefined }[]
+  readonly events: readonly ShownEvent[]
   readonly outages: readonly (readonly [name: string, move: string, length: string, phases: string])[]
+}
+
+export interface ShownEvent {
+  readonly at: number
+  /** It has happened between `at` and this time. */
+  readonly latest?: number
+  /** Its number in the answer on the same page. The default is its position. */
+  readonly number?: number
+  readonly text: string
+  readonly step?: StepLink | undefined
 }
 
 /** What the status at any moment is derived from. Machines are given by their index. */

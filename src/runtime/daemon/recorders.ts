@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import path from 'node:path'
 import { observationsVersion } from '../../trace/format.ts'
+import type { ClockChange } from '../../trace/observations.ts'
 import type { Origin } from '../../trace/record.ts'
 import { storeFolder } from '../../trace/segments.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
@@ -40,6 +41,23 @@ export interface Recorders extends Service {
 }
 
 const writeTimeoutMs = 10_000
+/** A smaller difference between two clocks may be an error of the readings. */
+const leastChangeMs = 100
+
+/** Reads the clocks apart from `watchClock`, whose conclusions the trace is to check. */
+function clockChanges({ clock, suspended }: Pick<System, 'clock' | 'suspended'>): () => ClockChange | undefined {
+  let [lead, slept] = [clock.wall() - clock.now(), suspended()]
+  return () => {
+    if (Math.abs(clock.wall() - clock.now() - lead) < leastChangeMs) return undefined
+    const [before, wall, asleep, after] = [clock.now(), clock.wall(), suspended(), clock.now()]
+    const stepped = Math.round(wall - after - lead)
+    if (after - before > leastChangeMs / 2 || Math.abs(stepped) < leastChangeMs) return undefined
+    const change: ClockChange = { kind: 'clocks', stepped, suspended: Math.max(0, Math.round(asleep - slept)) }
+    lead += stepped
+    slept += change.suspended
+    return change
+  }
+}
 
 export function recorders(
   {
@@ -49,7 +67,7 @@ export function recorders(
     traceSecrets,
     traceLimit,
   }: RecorderOptions & { readonly folder: string; readonly log: Log },
-  { clock, files, recording }: System,
+  { clock, files, recording, suspended }: System,
 ): Recorders {
   const { clock: ownClock, segmentFiles, clockName } = recording ?? realRecording
   const traceTime = ownClock.now
@@ -84,7 +102,10 @@ export function recorders(
       const file =
         trace === undefined ? undefined : openRotating(trace, traceSecrets ? 'clear' : 'hidden', traceLimit, suspension)
       const store = storeLimit === undefined ? undefined : openStore(name, storeLimit)
-      const witness = (file || store) && (recording || files === realFiles) ? new Witness(ownClock) : undefined
+      const witness =
+        (file || store) && (recording || files === realFiles)
+          ? new Witness(ownClock, clockChanges({ clock, suspended }))
+          : undefined
       if (witness) witnesses.add(witness)
       const close = async (): Promise<void> => {
         closers.delete(close)

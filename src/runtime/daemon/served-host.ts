@@ -29,6 +29,8 @@ export interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<Sto
   readonly probesDisk?: boolean
   /** The text of the corosync.conf from which the node was configured. */
   readonly file?: string | undefined
+  /** Why the folder has no state although it was used, as a clause. */
+  readonly loss?: string | undefined
 }
 
 export interface ServedHost extends Host, Pick<Ports, 'witness'> {
@@ -86,6 +88,7 @@ export function openHost(node: Node, options: HostOptions, around: Surroundings)
     },
   }
   const { incarnation, state } = store.kept
+  const lost = store.wasDamaged ? 'its state file was damaged' : options.loss
   const host = createHost(node, ports, {
     incarnation,
     changes: true,
@@ -93,6 +96,7 @@ export function openHost(node: Node, options: HostOptions, around: Surroundings)
     origin: witness && {
       ...origin,
       ...(store.wasBlank && { blank: true }),
+      ...(lost && { lost }),
       ...(file && { file: recordedLines(file) }),
     },
     beforeInput,

@@ -6,6 +6,7 @@ import type { Stop, TraceInput } from '../../trace/format.ts'
 import type { Observation } from '../../trace/observations.ts'
 import { type RecordOptions, recorder } from '../../trace/record.ts'
 import type { Ports } from './ports.ts'
+import { readingOf } from './readings.ts'
 
 /** Writes the events of one host to its trace file and its trace store. Only the file can throw. */
 export interface Recording {
@@ -47,9 +48,10 @@ export function recordingOf(
     if (witness) pending = pending.concat(witness.take())
   }
 
-  function takeSeen(): readonly Observation[] {
+  function takeSeen(input?: OutsideInput['input']): readonly Observation[] {
     const planError = witness?.takePlanError()
-    const seen = planError ? [...pending, planError] : pending
+    const reading = witness && input?.kind === 'signal' ? readingOf(input.signal) : undefined
+    const seen = planError || reading ? pending.concat(reading ?? [], planError ?? []) : pending
     pending = []
     return isSettled?.() === false ? [...seen, { kind: 'unsaved' }] : seen
   }
@@ -77,7 +79,7 @@ export function recordingOf(
   return {
     beginStep,
     step: (outside, result) => {
-      const seen = takeSeen()
+      const seen = takeSeen(outside.input)
       if (outside.input.kind === 'start') return start(result)
       if (file) {
         rotate?.(() => file.resumption(host.configured()))

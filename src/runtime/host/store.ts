@@ -28,6 +28,8 @@ export interface Store {
   readonly kept: LoadedState
   /** Whether the file counted starts but had no state, because each of them had ended before its first step was saved. */
   readonly wasBlank: boolean
+  /** Whether a damaged file was set aside. */
+  readonly wasDamaged: boolean
   /**
    * Saves the state atomically and durably before returning, or throws a `PortError`. On a full disk, the state of the `deferrable`
    * machine may be left as it was last saved: see `DiskSpace.isComplete`.
@@ -89,7 +91,7 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   }
   const file = path.join(folder, `kept_${self}`)
   const reserve = openReserve(files, file, name => readText(files, name))
-  const { kept, found } = load(file, stack, self, reserve, options)
+  const { kept, found, wasDamaged = false } = load(file, stack, self, reserve, options)
   const lives = kept.incarnation + 1
   const writer = stateWriter(files, file, stack, { node: self, lives })
   const deferrable = stack.machines.findIndex(one => one.name === options.deferrable)
@@ -177,6 +179,7 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
     file,
     kept,
     wasBlank: found?.kept === null && kept.state === undefined,
+    wasDamaged,
     save,
     saving,
     probing,
@@ -223,11 +226,11 @@ function load(
   self: NodeId,
   reserve: Reserve,
   options: StoreOptions,
-): { readonly kept: LoadedState; readonly found?: StateFile } {
+): { readonly kept: LoadedState; readonly found?: StateFile; readonly wasDamaged?: true } {
   const { adapt = stored => stored, files = realFiles } = options
   const found = readStateFile(files, file, self)
   if (found === undefined) return { kept: { incarnation: 0 } }
-  if ('damage' in found) return { kept: handleDamage(file, found.damage, options) }
+  if ('damage' in found) return { kept: handleDamage(file, found.damage, options), wasDamaged: true }
   if (reserve.found === 'damaged') {
     const why = 'neither copy of its reserve matches its checksum'
     if (!options.onDamage) throw refusal(file, why)

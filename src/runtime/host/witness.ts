@@ -6,6 +6,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { recordedLines } from '../../trace/conf-lines.ts'
 import {
+  type ClockChange,
   type FileCall,
   type Observation,
   type PlanError,
@@ -81,10 +82,12 @@ export class Witness {
   #expectedAt: number
   #deliveries: { readonly kind: 'deliveries'; count: number; checksum: number } | undefined
   readonly #clock: WitnessClock
+  readonly #clockChange: (() => ClockChange | undefined) | undefined
   readonly close: () => void
 
-  constructor(clock: WitnessClock = ownClock) {
+  constructor(clock: WitnessClock = ownClock, clockChange?: () => ClockChange | undefined) {
     this.#clock = clock
+    this.#clockChange = clockChange
     this.#expectedAt = clock.now() + tickMs
     this.close = clock.every(tickMs, () => {
       this.#notePause()
@@ -95,6 +98,8 @@ export class Witness {
   /** Returns the observations since the last call. */
   take(): readonly Observation[] {
     this.#notePause()
+    const change = this.#clockChange?.()
+    if (change) this.#seen.push(change)
     const seen = this.#seen
     this.#seen = []
     this.#deliveries = undefined
@@ -169,6 +174,10 @@ export class Witness {
   /** A reload has read this corosync.conf. */
   reread(text: string): void {
     this.#seen.push({ kind: 'file', text: recordedLines(text) })
+  }
+
+  closed(peer: NodeId): void {
+    this.#seen.push({ kind: 'closed', peer })
   }
 
   /** To be called after a step has been computed, and before it is recorded. */

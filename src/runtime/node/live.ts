@@ -83,7 +83,7 @@ export async function startLive(given: LiveOptions): Promise<Live> {
       ...sendPorts(transport, parent),
       saves: 'awaited',
       file: options.configuration?.first.source.text,
-      ...(lost && { onDamage: lost.onDamage }),
+      ...(lost && { onDamage: lost.onDamage, loss: lost.loss }),
       ...(options.members && {
         adapt: withCurrentCib,
         reserveBytes: largeReserveBytes,

@@ -23,10 +23,10 @@ export interface ResourceContext {
 }
 
 /** The wall-clock time in seconds since 1970, the unit that the controller uses. */
-export const seconds = (clock: Clock): number => Math.floor(clock.wall() / 1000)
+export const seconds = (clock: Pick<Clock, 'wall'>): number => Math.floor(clock.wall() / 1000)
 
 /** The wall-clock time, with the offset of this machine's time zone. */
-export function localTime(clock: Clock): LocalTime {
+export function localTime(clock: Pick<Clock, 'wall'>): LocalTime {
   const utc = seconds(clock)
   return rec({ utc, offset: offsetAt(utc) })
 }

@@ -6,6 +6,7 @@ import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Service } from '../daemon/service.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
+import { dated } from '../host/readings.ts'
 import { printable } from './agents/results.ts'
 import { nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
@@ -118,7 +119,11 @@ export function fenceRequests(
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     DateEvent: signal =>
-      sendSignal(rec({ kind: 'EventDated', event: rec({ ...(signal as DateEvent).event, at: clock.wall() }) })),
+      sendSignal(
+        dated(clock, now =>
+          rec({ kind: 'EventDated', event: rec({ ...(signal as DateEvent).event, at: now.wall() }) }),
+        ),
+      ),
     FenceAnswer: signal => waiting.get((signal as FenceAnswer).node)?.((signal as FenceAnswer).outcome),
   }
   return {

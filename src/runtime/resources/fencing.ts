@@ -21,14 +21,17 @@ import { List, rec, type SortedSet } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { reporting } from '../daemon/reporting.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
+import { withReading } from '../host/readings.ts'
 import { traitsIn } from './agents/fence-traits.ts'
 import { type Fencing, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { isSbdDevice } from './agents/sbd.ts'
 import { entryIn, nameIn } from './cluster.ts'
+import { treeOf } from './configuration.ts'
 import type { ResourceContext } from './context.ts'
 import { fencingCause } from './log-texts.ts'
 import { parametersOf } from './operations.ts'
+import { fencingIn } from './second-reading/fencing.ts'
 import { type AbilitiesOf, topologyOf } from './topology.ts'
 
 const noDevices: Topology = rec({ levels: new List([]), devices: new List([]) })
@@ -50,6 +53,7 @@ export function fencing(
 
   async function survey({ node }: QueryTopology): Promise<void> {
     const target = entryIn(cluster(), node)
+    const tree = treeOf(cluster().source)
     let topology = noDevices
     try {
       if (target) topology = await topologyOf(cluster(), here(), target, abilitiesOf)
@@ -62,7 +66,9 @@ export function fencing(
       log('fencing', `no fence device or level is configured for ${nameOf(node)}`, 'error')
     for (const { name } of topology.devices.items.filter(one => isFabric(one) && !maySupport(one, 'on')))
       log('fencing', `${name} cannot unfence, because the metadata of its agent lacks the action on`, 'warning')
-    sendSignal(rec({ kind: tags.TopologyResult, node, topology }))
+    const result = rec({ kind: tags.TopologyResult, node, topology })
+    const isRead = target && tree && topology !== noDevices
+    sendSignal(isRead ? withReading(result, 'fencing', fencingIn(tree, target.name)) : result)
   }
 
   async function shoot({ device, node: id, name, action, timeout, undelayed }: CallFenceAgent): Promise<void> {

@@ -14,6 +14,7 @@ import { decode, encode, type Json } from '../../trace/values.ts'
 import { sha256 } from '../host/checksum.ts'
 import { replacing } from '../host/file-work.ts'
 import type { Files } from '../host/files.ts'
+import { withReading } from '../host/readings.ts'
 import { readText } from '../host/state-file.ts'
 import { activeRecordFile } from './active-record.ts'
 import type { ActionResult, Operation } from './agents/operation.ts'
@@ -95,7 +96,7 @@ export function inheritanceOf(
     rememberedIn,
     'only the other members may still know of its instances',
   )
-  const finishedStart = takeFinishedStart(system.files, path.join(records.folder, names.finishedStart))
+  const finished = takeFinishedStart(system.files, path.join(records.folder, names.finishedStart))
   let lastRemembered = printRemembered(remembered?.instances ?? [])
   let roles: NodeRoles | undefined | null = null
   let cancel: (() => void) | undefined
@@ -159,17 +160,19 @@ export function inheritanceOf(
     if (boot && lastBoot !== boot) records.write(names.lastBoot, `${boot}\n`)
     // The predecessor's disk may not have taken them, or its release may not have kept them in memory.
     for (const [resource, entry] of [...entries]) setEntry(resource, entry)
-    sendSignal(
-      rec({
-        kind: 'RecordsFound',
-        lastStart: bootOf(lastBoot),
-        active: setOf(active),
-        remembered: setOf(remembered?.instances ?? []),
-        rememberedIn: bootOf(remembered?.boot),
-        starts,
-        finishedStart,
-      }),
-    )
+    const found = rec({
+      kind: 'RecordsFound',
+      lastStart: bootOf(lastBoot),
+      active: setOf(active),
+      remembered: setOf(remembered?.instances ?? []),
+      rememberedIn: bootOf(remembered?.boot),
+      starts,
+      finishedStart: Number(finished),
+    })
+    const hashOf = (id: string | undefined): string => (id ? sha256(id).slice(0, 16) : '')
+    const boots = { boot: hashOf(boot), lastBoot: hashOf(lastBoot), rememberedIn: hashOf(remembered?.boot) }
+    const activeIn = Object.fromEntries([...entries].map(([name, one]) => [name, hashOf(one.boot)]))
+    sendSignal(withReading(found, 'records', { ...boots, active: activeIn, finished }))
   }
 
   function note(job: Job, operation: Operation, result?: ActionResult): void {
@@ -243,15 +246,15 @@ function isCallOf(entry: Entry | undefined, { standard, provider, type, paramete
 }
 
 /** The record counts only if it could be removed, so that no later daemon takes it for that of its predecessor. */
-function takeFinishedStart(files: Files, file: string): number {
+function takeFinishedStart(files: Files, file: string): string {
   try {
     const number = /^(\d{1,15})\n$/.exec(readText(files, file) ?? '')?.[1]
-    if (number === undefined) return 0
+    if (number === undefined) return ''
     files.remove?.(file)
     files.syncFolder(path.dirname(file))
-    return Number(number)
+    return number
   } catch {
-    return 0
+    return ''
   }
 }
 

@@ -8,6 +8,7 @@ import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
 import { tryToReport } from '../daemon/reporting.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
+import { dated } from '../host/readings.ts'
 import { type ActionResult, codes, type Operation, statuses, undegraded } from './agents/operation.ts'
 import { type AgentCalls, createCalls } from './calls.ts'
 import { type ResourceContext, seconds } from './context.ts'
@@ -93,7 +94,9 @@ export function jobRunner(
   async function reportFailure({ job }: RunAgent): Promise<void> {
     const result = { status: statuses.done, code: codes.generic, reason: 'reported by an operator' }
     tryToReport(log, () => log('resource', resultText(job, result) ?? '', 'warning'))
-    sendSignal(rec({ kind: tags.AgentExited, job, ending: rec({ ...result, at: seconds(system.clock) }) }))
+    sendSignal(
+      dated(system.clock, now => rec({ kind: tags.AgentExited, job, ending: rec({ ...result, at: seconds(now) }) })),
+    )
   }
 
   async function run({ job, notice }: RunAgent): Promise<void> {
@@ -132,7 +135,9 @@ export function jobRunner(
     const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
     if (failed(job, ending) && status !== statuses.cancelled) calls.failed(operation)
     const reason = failed(job, ending) ? (ended.reason ?? '').slice(0, maxReasonLength) : ''
-    sendSignal(rec({ kind: tags.AgentExited, job, ending: rec({ ...ending, reason }) }))
+    const exited = (at: number): Named => rec({ kind: tags.AgentExited, job, ending: rec({ ...ending, at, reason }) })
+    // Only the time of a failure decides anything, namely when it expires.
+    sendSignal(failed(job, ending) ? dated(system.clock, now => exited(seconds(now))) : exited(ending.at))
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {

@@ -12,6 +12,13 @@ export interface Salvage {
   readonly onDamage: (text: string) => void
   /** Whether the folder shows that it has ever lost a state. */
   readonly isDamaged: () => boolean
+  /** Why this start finds no state in a folder that was used, as a clause. */
+  readonly loss: string | undefined
+}
+
+const losses: Readonly<Record<string, string>> = {
+  StateMissing: 'its state file was missing',
+  StateOfOtherUser: 'another node id had used its state folder',
 }
 
 /** To be called before the store is opened, since that creates the state file. */
@@ -56,5 +63,5 @@ export function salvage(files: Files, folder: string, self: NodeId, log: Log): S
     files.rename(state, outdated)
     takeOver(`${state} is kept as ${outdated}, because another node id has used this folder since`)
   }
-  return { onDamage, isDamaged: () => [recovered(1), `${state}.damaged`, owner].some(exists) }
+  return { onDamage, isDamaged: () => [recovered(1), `${state}.damaged`, owner].some(exists), loss: losses[verdict] }
 }

@@ -13,6 +13,7 @@ import type { Disk } from '../host/background-saves.ts'
 import { every } from '../host/clock.ts'
 import { fileWriter } from '../host/file-work.ts'
 import type { Log } from '../host/log.ts'
+import { dated } from '../host/readings.ts'
 import { actionCounts } from './action-counts.ts'
 import { agentRequests } from './agent-requests.ts'
 import type { AgentSystem } from './agents/program.ts'
@@ -130,7 +131,9 @@ export function createResources(options: ResourcesOptions): Resources {
     setOwn: attributes.setOwn,
     members: () => machineState(node, state(), 'Attributes')?.holders ?? [],
   })
-  const stopTicking = every(clock, tick, () => sendSignal(rec({ kind: 'Clock', now: seconds(clock) })))
+  const stopTicking = every(clock, tick, () =>
+    sendSignal(dated(clock, now => rec({ kind: 'Clock', now: seconds(now) }))),
+  )
   let released = false
   // Unless it is shutting down already, a node is released because it was fenced.
   let onRelease = (): void => clock.soon(options.stop)
@@ -147,7 +150,7 @@ export function createResources(options: ResourcesOptions): Resources {
         for (const text of options.storedCost?.((signal as Loaded).cluster.cib) ?? [])
           log('cib', `the stored CIB is costly: ${text}`, 'warning')
       }),
-    ReadClock: () => sendSignal(rec({ kind: 'ClockRead', reading: localTime(clock) })),
+    ReadClock: () => sendSignal(dated(clock, now => rec({ kind: 'ClockRead', reading: localTime(now) }))),
     [tags.ApplyRequest]: signal => {
       const { order, from } = signal as ApplyRequest
       if (order.kind === tags.RequestShutdown && from !== node.self)

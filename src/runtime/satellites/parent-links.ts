@@ -28,6 +28,8 @@ interface ParentLinksOptions {
   readonly deliver: (from: NodeId, message: Named) => void
   /** Called with the reason when a connection breaks, and without one when it cannot be established. */
   readonly lost: (satellite: NodeId, why?: CloseReason) => void
+  /** For the trace: the socket of the present connection has closed. */
+  readonly onClose?: (satellite: NodeId) => void
   readonly counters: Counters
 }
 
@@ -63,6 +65,7 @@ export function createParentLinks(options: ParentLinksOptions): ParentLinks {
     const socket = createConnection({ host: listed.address, port: listed.port })
     connection.socket = socket
     socket.on('error', () => undefined)
+    socket.on('close', () => connections.get(to) === connection && options.onClose?.(to))
     authenticateSatellite(socket, key(), { parent: self, satellite: to }, randomBytes(32)).then(
       ({ ciphers }) => {
         if (connections.get(to) !== connection) return void socket.destroy()

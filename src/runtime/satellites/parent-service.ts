@@ -15,6 +15,7 @@ import type { MachineConfig } from '../control/configure.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Host } from '../host/host.ts'
 import type { Log } from '../host/log.ts'
+import type { Ports } from '../host/ports.ts'
 import type { Counters } from '../ring/counters.ts'
 import { codecOf } from './codec.ts'
 import { closeReasons } from './link.ts'
@@ -44,7 +45,7 @@ export interface ParentOptions {
 
 interface ParentPorts {
   /** Returns `undefined` while the node starts. */
-  readonly host: () => Host | undefined
+  readonly host: () => (Host & Pick<Ports, 'witness'>) | undefined
   readonly counters: Counters
   readonly log: Log
 }
@@ -71,6 +72,7 @@ export function parentService(node: Node, parenthood: ParentOptions, ports: Pare
     counters,
     codecs: { out: codecOf(parenthood.satellite), into: codecOf(receiverIn(node.stack, parentEnd)) },
     deliver: (from, message) => void host()?.deliver(from, message),
+    onClose: peer => host()?.witness?.closed(peer),
     lost: (peer: NodeId, why) => {
       if (why && state().open.has(peer)) log('disconnected', `satellite ${peer} is disconnected: ${closeReasons[why]}`)
       host()?.sendSignal(rec({ kind: 'Lost', peer }))

@@ -108,6 +108,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
       codecs: { out: codecOf(options.parent), into: codecOf(receiverIn(node.stack, satelliteEnd)) },
       deliver: (from, message) => void host?.deliver(from, message),
       ...(!runsResources(node) && { unknown: enquiryWarning(log) }),
+      onClose: peer => host?.witness?.closed(peer),
       lost: (peer, why) => {
         follower.connectionLost(peer, why)
         host?.sendSignal(rec({ kind: 'Lost', peer }))

@@ -31,6 +31,8 @@ interface SatelliteServerOptions {
   readonly deliver: (from: NodeId, message: Named) => void
   /** Called with an authentic frame that is not a message of this satellite's machines. */
   readonly unknown?: (bytes: Uint8Array) => void
+  /** For the trace: the socket of the present connection has closed. */
+  readonly onClose?: (parent: NodeId) => void
   readonly lost: (parent: NodeId, why: CloseReason) => void
   readonly counters: Counters
 }
@@ -64,6 +66,7 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
       },
     })
     links.set(parent, link)
+    socket.on('close', () => links.get(parent) === link && options.onClose?.(parent))
     counters.count('parents met')
   }
 

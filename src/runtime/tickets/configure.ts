@@ -5,6 +5,7 @@ import type { Node } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
+import type { Readings } from '../../trace/readings.ts'
 
 type ProtocolMode = 'Booth' | 'Registry'
 
@@ -146,4 +147,11 @@ export function memberSettings(
     manual,
     fractions: conf.fractions,
   })
+}
+
+/** The options of a ticket as they are written, for the trace. The arguments of a handler may be secret. */
+export function writtenOptions(ticket: TicketConf, defaults: TicketConf | undefined): Readings['booth'] {
+  const all = [...(defaults?.written ?? []), ...ticket.written]
+  const plain = all.filter(([key]) => key !== 'before-acquire-handler' && key !== 'attr-prereq')
+  return { options: Object.fromEntries(plain.map(([key, { value }]) => [key, value])), whole: defaults !== undefined }
 }

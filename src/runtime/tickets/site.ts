@@ -3,6 +3,7 @@ import { allowsTakeOver, type ClusterSurvey, type TakeOver } from '../../../gen/
 import { mapOf, rec, same } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { type Clock, every } from '../host/clock.ts'
+import { withReading } from '../host/readings.ts'
 import type { Cib, Survey } from './cib.ts'
 import { surveyMs } from './configure.ts'
 import { decodeAgreement } from './members/statements.ts'
@@ -39,7 +40,8 @@ export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): 
   function reportSurvey(found: Survey | undefined): void {
     for (const [ticket, host] of hosts) {
       const shutdown = found ? null : (cib().shutdown?.(ticket) ?? null)
-      host.sendSignal(rec({ kind: 'ClusterSurveyed', survey: found ? surveyFor(ticket, found) : null, shutdown }))
+      const signal = rec({ kind: 'ClusterSurveyed', survey: found ? surveyFor(ticket, found) : null, shutdown })
+      host.sendSignal(found ? withReading(signal, 'grants', { granted: Object.keys(found.grants), ticket }) : signal)
     }
   }
 

@@ -7,9 +7,10 @@ import { List, rec, same } from '../../core/value.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import type { Assembly, DaemonOptions, ServedHost } from '../daemon/daemon.ts'
+import { withReading } from '../host/readings.ts'
 import type { Stored } from '../host/store.ts'
 import { ofTicket } from './codec.ts'
-import { type Mode, memberFields, memberSettings, ticketNodes } from './configure.ts'
+import { type Mode, memberFields, memberSettings, ticketNodes, writtenOptions } from './configure.ts'
 import { membersService } from './members/service.ts'
 import type { Network } from './network.ts'
 import type { Site } from './site.ts'
@@ -75,8 +76,9 @@ export function ticketHosts(
         sibling: running ?? agreedList(),
         isAdded: running !== null,
       })
+    const reading = writtenOptions(ticket, isFirstFile ? conf.defaults : undefined)
     const members = membersService(host, {
-      started,
+      started: () => withReading(started(), 'booth', reading),
       contact: addresses => network.contact(name, addresses),
       clock: daemon.system.clock,
       intervalMs: ticket.timeout,

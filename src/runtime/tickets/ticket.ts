@@ -9,6 +9,7 @@ import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { tryToReport } from '../daemon/reporting.ts'
 import { savedOn } from '../host/background-saves.ts'
 import type { Log } from '../host/log.ts'
+import { withReading } from '../host/readings.ts'
 import type { Cib } from './cib.ts'
 import { absenceTexts, cibCalls } from './cib-calls.ts'
 import type { MembersStatus } from './members/status.ts'
@@ -34,6 +35,8 @@ interface HandlerCall {
   /** The end of the lease in seconds since 1970, or 0. */
   readonly expires: number
   readonly signal: AbortSignal
+  /** For the trace. The code is `null` if a signal has ended a program. */
+  readonly onExit?: (code: number | null) => void
 }
 
 /** Runs a ticket's `before-acquire-handler`. Resolves with the cause if it fails. */
@@ -124,9 +127,13 @@ export function serveTicket(
   async function runHandler({ run }: RunSignal): Promise<void> {
     running = new AbortController()
     const expires = Math.floor((deadlineOf('expires') ?? 0) / 1000)
-    const failure = await options.handler?.({ ticket, command, expires, signal: running.signal })
+    const exits: number[] = []
+    const onExit = (code: number | null): void => void exits.push(code ?? -1)
+    const failure = await options.handler?.({ ticket, command, expires, signal: running.signal, onExit })
     ticketLog.handled(failure)
-    host.sendSignal(rec({ kind: 'HandlerEnded', run, passed: failure === undefined }))
+    host.sendSignal(
+      withReading(rec({ kind: 'HandlerEnded', run, passed: failure === undefined }), 'handler', { exits }),
+    )
   }
 
   const notSaved = (): Answer => ({ result: 'NotSaved', cause: host.disk.failure() ?? '' })

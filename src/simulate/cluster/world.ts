@@ -195,6 +195,7 @@ interface Observer {
   readonly isolation?: (machine: Machine) => void
   /** A resource became active or inactive. If `promoted` is true, `active` instead says whether it gained or lost the promoted role. */
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
+  readonly instance?: (machine: Machine, resource: string, now: Instance | undefined) => void
   /** Receives the ground truth, as signals of `spec/cluster/properties.mu` and `spec/cluster/disruptions.mu`. */
   readonly report?: (machine: Machine, signal: object) => void
   /** A spare machine has become a node of its site. */
@@ -259,6 +260,7 @@ export function setInstance(world: World, machine: Machine, resource: string, no
   const before = machine.resources.get(resource)
   if (now) machine.resources.set(resource, now)
   else machine.resources.delete(resource)
+  for (const one of world.observers) one.instance?.(machine, resource, now)
   for (const promoted of [false, true]) {
     const has = (one: Instance | undefined): boolean => one !== undefined && (one.promoted || !promoted)
     if (has(before) === has(now)) continue

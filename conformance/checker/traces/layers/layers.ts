@@ -2,6 +2,10 @@
  * The properties of Muster's daemons. They are declared in models, but belong to machines: a node is checked against the properties of
  * every machine in its stack, whichever other nodes are recorded.
  */
+import type { FencingOver } from '../../../../gen/cluster/fencer.ts'
+import type { Finished } from '../../../../gen/cluster/messages.ts'
+import { exitOk, exitPromoted, statusDone } from '../../../../gen/policy/ocf.ts'
+import type { WriteTicket } from '../../../../gen/ticket/messages.ts'
 import type { Stack } from '../../../../src/core/stack.ts'
 import type { TModel, TProgram, TProperty } from '../../../../src/lang/typed.ts'
 import { daemonStacks } from '../../../../src/spec-loader/daemons.ts'
@@ -17,21 +21,51 @@ export interface Needs {
   readonly nodes: number
   /** The nodes must be recorded at the same time. */
   readonly atOnce?: boolean
+  readonly evidence?: Evidence
 }
+
+/** A property says nothing about a run without such a signal. `lack` is a clause for the report. */
+interface Evidence {
+  readonly signal: string
+  readonly counts?: (signal: never) => boolean
+  readonly lack: string
+}
+
+const activity: Evidence = {
+  signal: 'Finished',
+  counts: ({ ending }: Finished) => ending.status === statusDone && [exitOk, exitPromoted].includes(ending.code),
+  lack: 'no trace shows a resource that is active',
+}
+const fencing: Evidence = {
+  signal: 'FencingOver',
+  counts: ({ done }: FencingOver) => done,
+  lack: 'no trace shows a fencing',
+}
+const grant: Evidence = {
+  signal: 'WriteTicket',
+  counts: ({ granted }: WriteTicket) => granted,
+  lack: 'no trace shows a grant',
+}
+const view: Evidence = { signal: 'Published', lack: 'no trace shows a view' }
+const adoption: Evidence = { signal: 'Attached', lack: 'no trace shows an adoption' }
 
 /** An invariant belongs to the machines that it reads. A monitor belongs to `owner`, or else to those that it needs. */
 const monitors: Readonly<Record<string, Needs & { readonly owner?: string }>> = {
   RingIds: { machines: ['Evs'], nodes: 1 },
   QuorumOfItsRing: { machines: ['Votequorum'], nodes: 1 },
-  Synchrony: { machines: ['ViewFilter'], nodes: 1 },
-  StampOrder: { machines: ['ViewFilter'], nodes: 1 },
+  Synchrony: { machines: ['ViewFilter'], nodes: 1, evidence: view },
+  StampOrder: { machines: ['ViewFilter'], nodes: 1, evidence: view },
   SameVerdict: { machines: ['ViewFilter'], nodes: 2 },
-  RecordedActivity: { owner: 'Controller', machines: ['Executor'], nodes: 2 },
-  RecordedFencing: { owner: 'Controller', machines: ['Executor'], nodes: 2 },
-  ChangesKept: { machines: ['Replicator'], nodes: 1 },
-  Bonds: { machines: ['Satellite'], nodes: 1 },
+  RecordedActivity: { owner: 'Controller', machines: ['Executor'], nodes: 2, evidence: activity },
+  RecordedFencing: { owner: 'Controller', machines: ['Executor'], nodes: 2, evidence: fencing },
+  ChangesKept: {
+    machines: ['Replicator'],
+    nodes: 1,
+    evidence: { signal: 'Revised', lack: 'no trace shows a change of the CIB' },
+  },
+  Bonds: { machines: ['Satellite'], nodes: 1, evidence: adoption },
   Forwarded: { machines: ['Satellite'], nodes: 1 },
-  GrantsApart: { machines: ['Ticket'], nodes: 2 },
+  GrantsApart: { machines: ['Ticket'], nodes: 2, evidence: grant },
 }
 
 export interface Layers extends TModel {
@@ -58,7 +92,10 @@ export function layersOf(stacks: readonly Stack[], program: TProgram): Layers | 
   const always = models.flatMap(one => one.properties).filter(one => one.temporal === 'always')
   const declared = distinct(always, one => `${one.file} ${one.name}`)
   const invariants = distinct(declared, one => one.text)
-    .map(property => ({ property, needs: needsOf(property) }))
+    .map(property => ({
+      property,
+      needs: { ...needsOf(property), ...(property.name === 'runsOnce' && { evidence: activity }) },
+    }))
     .filter(one => has(one.needs.machines))
   const [first] = models
   if (!first || watching.length + invariants.length === 0) return undefined

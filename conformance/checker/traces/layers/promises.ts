@@ -54,15 +54,6 @@ export const excuses: Readonly<Record<string, (situation: Situation) => string |
       : undefined,
 }
 
-/** Names each resource that was started while no trace showed the end of its activity on another node. */
-export function unprovenStarts({ monitorState }: Situation): string[] {
-  const { unproven = [] } = (monitorState('RecordedActivity') ?? {}) as Partial<RecordedActivityState>
-  return [...unproven].map(
-    ([resource, nodes]) =>
-      `whether ${resource} had ended on node ${[...nodes].join(' and ')} before it started elsewhere: no trace shows a stop or a fencing`,
-  )
-}
-
 /** Only the token orders the steps of two members finely enough for these, so one whose message had no recorded send may be ahead. */
 function withoutOrder({ isOrdered }: Situation): string | undefined {
   return isOrdered ? undefined : 'messages came from a part of the run that has no trace'

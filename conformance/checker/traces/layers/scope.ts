@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../src/core/machine.ts'
+import type { Named, NodeId } from '../../../../src/core/machine.ts'
 import type { Node } from '../../../../src/core/stack.ts'
 import type { Layers, Needs } from './layers.ts'
 import { excuses, givenUpBy, peersWith, type Situation, uses } from './promises.ts'
@@ -10,10 +10,13 @@ export class Scope {
   readonly #met = new Set<Needs>()
   readonly #notes = new Set<string>()
   readonly #excused = new Set<string>()
+  /** The evidence that no step has given yet. */
+  #unseen: readonly Needs['evidence'][]
   #isReal = false
 
   constructor({ needs }: Layers) {
     this.#needs = needs
+    this.#unseen = [...new Set(needs.flatMap(([, one]) => one.evidence ?? []))]
   }
 
   /** Returns the invariants that this node gives up. A simulation is there to show what an option risks, so it gives up none. */
@@ -26,6 +29,13 @@ export class Scope {
       if (option !== undefined) this.#notes.add(`${name}, which is not promised with ${option}`)
       return option === undefined ? [] : [name]
     })
+  }
+
+  heard(signals: readonly Named[]): void {
+    for (const signal of signals) {
+      const given = this.#unseen.find(one => one?.signal === signal.kind && (one.counts?.(signal as never) ?? true))
+      if (given) this.#unseen = this.#unseen.filter(one => one !== given)
+    }
   }
 
   together(alive: readonly NodeId[]): void {
@@ -42,14 +52,15 @@ export class Scope {
   }
 
   checked(evaluated: readonly string[]): string[] {
-    const isMet = (name: string): boolean => this.#needs.some(([its, needs]) => its === name && this.#met.has(needs))
+    const isMet = (name: string): boolean =>
+      this.#needs.some(([its, needs]) => its === name && this.#met.has(needs) && !this.#unseen.includes(needs.evidence))
     return evaluated.filter(name => isMet(name) && !this.#excused.has(name))
   }
 
   notes(evaluated: readonly string[]): string[] {
     const byLack = new Map<string, Set<string>>()
     for (const [name, needs] of this.#needs) {
-      const lack = evaluated.includes(name) && !this.#met.has(needs) ? this.#lackOf(needs) : undefined
+      const lack = evaluated.includes(name) ? this.#lackOf(needs) : undefined
       const isAmbiguous = this.#needs.some(([its, other]) => its === name && other !== needs)
       const label = isAmbiguous ? `${name} of ${needs.machines.join(' and ')}` : name
       if (lack !== undefined) byLack.set(lack, (byLack.get(lack) ?? new Set<string>()).add(label))
@@ -65,8 +76,13 @@ export class Scope {
     }
   }
 
-  /** Returns `undefined` if no node has the subject of the property, such as a group with views. */
-  #lackOf({ machines: [machine = ''] }: Needs): string | undefined {
+  /** Returns `undefined` if nothing is lacking, or if no node has the subject of the property, such as a group with views. */
+  #lackOf(needs: Needs): string | undefined {
+    const {
+      machines: [machine = ''],
+      evidence,
+    } = needs
+    if (this.#met.has(needs)) return this.#unseen.includes(evidence) ? evidence?.lack : undefined
     const nodes = [...this.#nodes.values()]
     if (machine === 'ViewFilter' && !nodes.some(one => uses(one, machine))) return undefined
     const listed = [...new Set(nodes.flatMap(one => peersWith(one, machine)))].sort((a, b) => a - b)

@@ -134,7 +134,7 @@ test.each(broken)('the rule %s reports "%s"', (rule, why, steps) => {
   expect(firstFault(steps)).toEqual({ rule, why: expect.stringContaining(why) })
 })
 
-test('every rule has a failing case, except that for two nodes and those of translations.test.ts', () => {
+test('every rule has a failing case, except that for two nodes and those of translations.test.ts and readings.test.ts', () => {
   expect(Object.keys(rules).filter(rule => !broken.some(([one]) => one === rule))).toEqual([
     'received',
     'agentInput',
@@ -142,6 +142,8 @@ test('every rule has a failing case, except that for two nodes and those of tran
     'ticketWritten',
     'delivered',
     'asConfigured',
+    'asRead',
+    'changeTold',
   ])
 })
 

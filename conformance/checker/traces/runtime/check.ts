@@ -5,11 +5,15 @@ import type { Event, Header } from '../../../../src/trace/format.ts'
 import type { Opened } from '../incarnation.ts'
 import { configOf } from '../machine-config.ts'
 import { agentRules } from './agents.ts'
+import { boothSettingRules } from './booth-settings.ts'
+import { changeRules } from './changes.ts'
 import { configuredCallRules } from './configured-calls.ts'
 import { deliveryRules } from './deliveries.ts'
 import { fenceRules } from './fence-agents.ts'
+import { nodeSettingRules } from './node-settings.ts'
 import { outputRules } from './outputs.ts'
 import { planRules } from './plans.ts'
+import { readingRules } from './readings.ts'
 import {
   countPause,
   type Fault,
@@ -49,6 +53,7 @@ export function runtimeChecker(
     check: ({ time, input, seen = [] }, taken) => {
       let fault: Fault | undefined
       for (const one of seen) {
+        if (one.kind === 'clocks') now.slept = (now.slept ?? 0) + one.suspended
         if (one.kind !== 'pause') continue
         paused += one.ms
         countPause(tally, one.ms)
@@ -79,10 +84,14 @@ function checkersOf(
   const has = (name: string): boolean => header.observes !== undefined && stack.machines.some(one => one.name === name)
   if (!header.observed) return [timerRules(stack, false, now, tally)]
   const isDaemon = header.model === undefined
+  const hasReadings = (header.observes ?? 0) >= 3
   const ofHost = [
     outputRules(stack, header, now, tally),
     timerRules(stack, true, now, tally),
     ...(has('Votequorum') ? [settingRules(header, configOf(node, 'Votequorum') as VotequorumConfig)] : []),
+    ...(hasReadings
+      ? [readingRules(header), changeRules(stack, header, now), nodeSettingRules(header, node), boothSettingRules(node)]
+      : []),
     ...(has('Cpg') ? [deliveryRules()] : []),
     ...(has('TicketWriter') ? [ticketRules(has('ManualTicket'))] : []),
   ]

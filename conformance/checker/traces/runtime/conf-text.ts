@@ -23,3 +23,10 @@ export function sectionsAt(text: string, path: string): Section[] {
   }
   return found
 }
+
+/** Returns `undefined` if the value is not a plain number. */
+export function numberIn(section: Section, name: string, otherwise?: number | null): number | null | undefined {
+  const text = section.get(name)
+  if (text === undefined) return otherwise
+  return /^(?:0|[1-9]\d{0,8})$/.test(text) ? Number(text) : undefined
+}

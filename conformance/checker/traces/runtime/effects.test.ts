@@ -6,6 +6,7 @@ import { replicaMachines } from '../../../../src/runtime/tickets/replication/ser
 import { generatedMachines, packageRoot } from '../../../../src/spec-loader/load.ts'
 import * as stacks from '../../../../src/spec-loader/stacks.ts'
 import { observedSignals, unobservedSignals } from './effects.ts'
+import { derivedSignals, trustedSignals } from './inputs.ts'
 
 const lists = [
   stacks.corosyncMachines,
@@ -37,6 +38,13 @@ test('every signal that leaves the machines is observed, or named as not checked
   const unheard = lists.flatMap(list => namesOf(list, 'emits').filter(name => !namesOf(list, 'hears').includes(name)))
   const leaving = new Set([...unheard, ...handled().filter(name => emitted.has(name))])
   expect([...leaving].filter(name => !listed.includes(name))).toEqual([])
+})
+
+test('every signal that enters the machines is derived again, or named as taken on trust', () => {
+  const known = [...Object.keys(derivedSignals), ...Object.values(trustedSignals).flat()]
+  const heard = new Set(namesOf([...machines.keys()], 'hears'))
+  expect([...heard].filter(name => !emitted.has(name) && !known.includes(name))).toEqual([])
+  expect(known.filter((name, i) => !heard.has(name) || known.indexOf(name) !== i)).toEqual([])
 })
 
 test('the tables have each signal once, and none that no machine emits', () => {

@@ -2,9 +2,11 @@
  * What becomes of each signal that leaves the machines of a daemon. Its effect is either observed or named as not checked, and a test fails
  * for a signal that is in neither table. The names are the serialised ones.
  */
+
 import { tags } from '../../../../gen/tags.ts'
 import type { Stack } from '../../../../src/core/stack.ts'
 import type { Header } from '../../../../src/trace/format.ts'
+import { trustedSources } from './inputs.ts'
 import type { Fault } from './rules.ts'
 
 /** By signal, a rule that checks its effect. */
@@ -17,6 +19,9 @@ export const observedSignals: Readonly<Record<string, Fault['rule']>> = {
   WriteCib: 'ticketWritten',
   CpgDeliver: 'delivered',
   ViewDeliver: 'delivered',
+  ReadClock: 'asRead',
+  DateEvent: 'asRead',
+  [tags.QueryTopology]: 'asRead',
 }
 
 const specNames = new Map<string, string>(Object.entries(tags).map(([name, tag]) => [tag, name]))
@@ -40,11 +45,11 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   'the watchdog device': [
     'ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved',
   ],
-  'the choice of fence devices, and the end of a call that is no longer wanted': [
-    tags.QueryTopology, 'CallRevoked', 'ConsentAsked', 'SelfFencing',
+  'the end of a fencing that is no longer wanted': [
+    'CallRevoked', 'ConsentAsked', 'SelfFencing',
   ],
   'what the runtime reads or computes for the machines': [
-    'ReadClock', 'DateEvent', 'CheckSpace', 'CibWanted', 'CompareParameters', 'AbandonPlan', 'Planned', 'PayloadQueued',
+    'CheckSpace', 'CibWanted', 'CompareParameters', 'AbandonPlan', 'Planned', 'PayloadQueued',
     'ReadCib', 'ReadCopy', 'WriteCopy', 'ExchangeEnded', 'SurveyCluster', 'Prepare', tags.ParametersSupplied,
   ],
   'the files beside the state': [
@@ -66,18 +71,14 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-const requests = 'how the requests of clients and operators become signals'
-
 /** By machine, the parts of its observed effects and of its settings that no rule covers. */
 const limits: Readonly<Record<string, string>> = {
-  Votequorum: 'the settings of corosync.conf that do not decide quorum',
-  Cfg: requests,
-  Candidacy: requests,
+  Votequorum: 'the settings of corosync.conf other than nodes, quorum, token and consensus',
   Cpg: "the bytes of group messages, their way from the control socket to a client, and corosync's libraries",
-  Controller: 'the translation of the CIB for the scheduler, and the content of states over 64 KiB',
+  Controller: 'the content of states over 64 KiB',
   Executor:
     'the files that run as agents, their meta-attributes, parameters that rules or operations set, and the timeouts of probes and migrations',
-  TicketWriter: 'the settings of booth.conf, and what a cluster makes of the write of a ticket',
+  TicketWriter: "a ticket's prerequisites, and what a cluster makes of its write",
 }
 
 /** The signals of a daemon's stack whose effects its trace does not show, by effect. */
@@ -96,15 +97,24 @@ export function effectLines(unchecked: Iterable<readonly [string, readonly strin
   )
 }
 
-export function limitsOf({ observes, file }: Header, { machines }: Stack): string[] {
-  const has = (name: string): boolean => machines.some(one => one.name === name)
-  const older =
-    "the parameters, delays and timeouts of agents, the writing of tickets, deliveries and settings, which this release's traces lack"
+/** What no trace of this stack shows. */
+export function limitsOf(stack: Stack): string[] {
+  const own = Object.entries(limits).flatMap(([machine, limit]) => (has(stack, machine) ? [limit] : []))
+  return [...trustedSources(stack), ...own]
+}
+
+/** What this trace lacks, and others have. */
+export function lacksOf({ observes, file }: Header, stack: Stack): string[] {
+  if (observes === undefined)
+    return [
+      "the parameters, delays and timeouts of agents, the writing of tickets, deliveries and settings, which this release's traces lack",
+    ]
   return [
-    ...(observes === undefined ? [older] : []),
-    ...(observes !== undefined && has('Votequorum') && !file
-      ? ['the settings that decide quorum, since no file is recorded']
+    ...(observes < 3
+      ? ["what the runtime has read from clocks, files, links and the CIB, which this release's traces lack"]
       : []),
-    ...Object.entries(limits).flatMap(([machine, limit]) => (has(machine) ? [limit] : [])),
+    ...(has(stack, 'Votequorum') && !file ? ['the settings that decide quorum, since no file is recorded'] : []),
   ]
 }
+
+const has = ({ machines }: Stack, name: string): boolean => machines.some(one => one.name === name)

@@ -30,10 +30,25 @@ export function assumptionsOf(model: TModel | undefined): RuntimeSummary['assump
   }
 }
 
-const maxGapsShown = 12
+const maxShown = 12
 
-/** The lines of a report on the runtime, its environment and the gaps. */
-export function runtimeLines({ runtime, period, gaps = [], nodes }: Coverage): string[] {
+/** The lines of a report on what is special about the run. */
+export function specialLines({ warnings = [], gaps = [], runtime, period }: Coverage): string[] {
+  const rest = (count: number, what: string): string[] =>
+    count > maxShown ? [`${plural(count - maxShown, `more ${what}`)}: see --json`] : []
+  const shown = runtime && period ? gaps : []
+  return [
+    ...warnings
+      .slice(0, maxShown)
+      .map(one => `warning: ${'time' in one ? `at ${timeText(one.time)}, ` : ''}${one.text}`),
+    ...rest(warnings.length, 'warning'),
+    ...shown.slice(0, maxShown).map(gapLine),
+    ...rest(shown.length, 'gap'),
+  ].map(line => `  ${line}`)
+}
+
+/** The lines of a report on the runtime and its environment. */
+export function runtimeLines({ runtime, period, nodes }: Coverage): string[] {
   if (!runtime || !period) return []
   const { timers, saves, sends, agents, pauses, longestPause, assumptions } = runtime
   const counts = Object.entries({ timer: timers, save: saves, send: sends, 'agent result': agents })
@@ -43,8 +58,6 @@ export function runtimeLines({ runtime, period, gaps = [], nodes }: Coverage): s
     ...(checked.length > 0 ? [`runtime: ${checked.join(', ')} checked`] : []),
     ...(nodes.length > 1 ? [networkLine(runtime), clockLine(runtime)] : []),
     `pauses: ${pauses === 0 ? 'none' : `${pauses}, of up to ${longestPause} ms`} (${assumptions.pauses})`,
-    ...gaps.slice(0, maxGapsShown).map(gapLine),
-    ...(gaps.length > maxGapsShown ? [`${plural(gaps.length - maxGapsShown, 'more gap')}: see --json`] : []),
   ].map(line => `  ${line}`)
 }
 

@@ -25,7 +25,12 @@ export const rules = {
   planned: 'A plan fails only if it fails in the replay too.',
   ticketWritten: "A site's CIB is told what the spec writes of a ticket, with no longer lease.",
   delivered: 'The clients are given the group messages of each step, in order, and no others.',
-  asConfigured: 'The settings that decide quorum are those of the recorded corosync.conf.',
+  asConfigured:
+    'The nodes, the timeouts and the settings that decide quorum are those of the recorded corosync.conf or booth.conf.',
+  asRead:
+    'A signal follows from its reading: the time, the records of the last daemon, the fencing levels and host lists, an exit code or a grant.',
+  changeTold:
+    'The machines are told when a disk fails, fills up or is slow, when the clock is stepped, and when a connection closes.',
 } as const
 
 export interface Fault {
@@ -50,6 +55,8 @@ export interface Moment {
   previous: number
   /** The time without the observed pauses. */
   awake: number
+  /** For so long the machine has been suspended. Timers count that, and the times of the events do not. */
+  slept?: number
 }
 
 /** How much each rule has checked, and what the models permit. */

@@ -1,7 +1,7 @@
 import type { Reload, Settings_ as Settings } from '../../../../gen/votequorum/messages.ts'
 import type { VotequorumConfig } from '../../../../gen/votequorum/votequorum.ts'
 import type { Header } from '../../../../src/trace/format.ts'
-import { type Section, sectionsAt } from './conf-text.ts'
+import { numberIn, type Section, sectionsAt } from './conf-text.ts'
 import type { Fault, RuleChecker } from './rules.ts'
 
 /** By option, its value as the file or the machine has it. An option whose text is not a plain number is left out. */
@@ -92,12 +92,6 @@ function ofFile(text: string): Options {
     'device.timeout': numberIn(device, 'timeout', 10_000),
     'device.sync_timeout': numberIn(device, 'sync_timeout', 30_000),
   }
-}
-
-function numberIn(section: Section, name: string, otherwise?: number | null): number | null | undefined {
-  const text = section.get(name)
-  if (text === undefined) return otherwise
-  return /^(?:0|[1-9]\d{0,8})$/.test(text) ? Number(text) : undefined
 }
 
 function votesText(votes: readonly (readonly number[])[]): string {

@@ -14,10 +14,13 @@ interface Armed {
   readonly from: number
   readonly time: number
   readonly awake: number
+  readonly slept: number
 }
 
 /** Node.js rounds times to whole milliseconds, on a coarser clock. */
 const earlySlack = 5
+/** Two readings of the length of a suspension may differ by this much. */
+const sleepSlack = 200
 
 /**
  * `notEarly`, `notOverdue` and `timeLeft`. Without observations, any delay may be a pause, so a timer is overdue only when it is overtaken
@@ -56,7 +59,9 @@ export function timerRules(stack: Stack, observed: boolean, now: Readonly<Moment
     if (!one) return undefined
     armed.delete(name)
     tally.timers++
-    if (now.time < one.from + one.least - earlySlack)
+    // A timer counts a suspension of the machine.
+    const slept = (now.slept ?? 0) - one.slept
+    if (now.time + (slept > 0 ? slept + sleepSlack : 0) < one.from + one.least - earlySlack)
       return {
         rule: 'notEarly',
         why: `the timer ${shown(one)} fired early, ${since(one)} at least ${one.least} ms`,
@@ -79,7 +84,17 @@ export function timerRules(stack: Stack, observed: boolean, now: Readonly<Moment
       if (effect.kind !== 'arm') continue
       const { timer, least, most } = effect
       const name = nameOf(machine, timer)
-      armed.set(name, { machine, timer, index, least, most: Math.max(0, most), from, time: now.time, awake: now.awake })
+      armed.set(name, {
+        machine,
+        timer,
+        index,
+        least,
+        most: Math.max(0, most),
+        from,
+        time: now.time,
+        awake: now.awake,
+        slept: now.slept ?? 0,
+      })
       nextCheck = Math.min(nextCheck, now.awake + most + lateSlack)
       if (!observed) unsettled.push(name)
     }

@@ -4,11 +4,12 @@ import { mayIsolate } from '../../../../gen/cluster/models/evidence.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import { tags } from '../../../../gen/tags.ts'
 import type { Named, NodeId } from '../../../../src/core/machine.ts'
+import type { Instant } from '../../../../src/trace/instants.ts'
 import type { Rejection } from '../judgement.ts'
 import { rejectionOf } from '../rejection.ts'
 import type { Follower, Located } from '../selection.ts'
 import type { Stretch } from '../stretch.ts'
-import { type Instant, instantOf } from './clocks.ts'
+import { instantOf } from './clocks.ts'
 import { type Dependent, dependentsIn } from './dependents.ts'
 
 /** A time for which the agent's results show a resource in a role on one node. */

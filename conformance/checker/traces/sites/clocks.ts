@@ -1,23 +1,11 @@
 import path from 'node:path'
+import { type ClockLink, drift, type Instant, type Sample } from '../../../../src/trace/instants.ts'
 import type { Stretch } from '../stretch.ts'
 
-/** A reading of the monotonic clock of one machine, with that of its system clock. Times are milliseconds. */
-export interface Instant {
-  readonly clock: string
-  readonly time: number
-  readonly wall: number
-}
-
-/** A message, with the times at which it was sent and received. */
-interface Sample {
-  readonly sent: number
-  readonly received: number
-}
-
-/** Tickets assume that each clock drifts by at most 1 %. */
-const drift = 0.021
 /** Of the messages between two clocks within this time, the fastest is kept. */
 const sampleMs = 5000
+/** A larger change of the apparent latency is kept too, since a clock may have stood still. */
+const jumpMs = 250
 const maxSamples = 4096
 /** From a node through its member, an arbitrator and the other member to a node of that site, with two to spare. */
 const maxHops = 6
@@ -38,8 +26,10 @@ export class Clocks {
     const samples = links.get(to.clock) ?? []
     this.#samples.set(from.clock, links.set(to.clock, samples))
     const [sample, last] = [{ sent: from.time, received: to.time }, samples.at(-1)]
-    if (!last || Math.floor(last.sent / sampleMs) !== Math.floor(sample.sent / sampleMs)) samples.push(sample)
-    else if (sample.received - sample.sent < last.received - last.sent) samples[samples.length - 1] = sample
+    const gain = last ? last.received - last.sent - (sample.received - sample.sent) : Infinity
+    const isLater = Math.floor((last?.sent ?? 0) / sampleMs) !== Math.floor(sample.sent / sampleMs)
+    if (isLater || Math.abs(gain) > jumpMs) samples.push(sample)
+    else if (gain > 0) samples[samples.length - 1] = sample
     if (samples.length > maxSamples) links.set(to.clock, samples.filter(isKept))
   }
 
@@ -56,6 +46,10 @@ export class Clocks {
         }
     }
     return other => other.time - (latest.get(other.clock) ?? Infinity)
+  }
+
+  links(): ClockLink[] {
+    return [...this.#samples].flatMap(([from, links]) => [...links].map(([to, samples]) => ({ from, to, samples })))
   }
 
   /** Adds the messages of another recording. */

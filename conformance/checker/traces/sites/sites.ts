@@ -1,6 +1,7 @@
 import type { Coverage, Judgement } from '../judgement.ts'
 import { timeText } from '../runtime/report.ts'
 import type { Follower } from '../selection.ts'
+import type { Warning } from '../warnings.ts'
 import { Activity, type Span } from './activity.ts'
 import { Clocks, instantOf } from './clocks.ts'
 import type { Dependent } from './dependents.ts'
@@ -54,8 +55,9 @@ export class Sites {
     const sites = all.map(one => one.activity.spans.filter(span => (span.ended?.wall ?? Infinity) >= since))
     const isCut = all.some(one => one.activity.isCut)
     const { certain, possible, isUnmeasured, unproven } = overlapsIn(sites, clocks)
-    const coverage = coverageOf(verdicts, [
-      ...[...unproven].slice(0, maxNamed),
+    const warnings = [...unproven.values()].slice(0, maxNamed)
+    const coverage = coverageOf(verdicts, warnings, [
+      ...warnings.flatMap(one => one.note ?? []),
       ...(isUnmeasured ? [unmeasured] : []),
       ...(isCut ? [`${sitesProperty} for the oldest starts: use --until`] : []),
     ])
@@ -93,19 +95,19 @@ interface Overlaps {
   possible?: readonly [Span, Span]
   /** Only the system clocks keep some spans apart. */
   isUnmeasured?: boolean
-  /** Describes each start before which nothing shows the end at the other site. */
-  readonly unproven: Set<string>
+  /** By their texts, the starts before which nothing shows the end at the other site. */
+  readonly unproven: Map<string, Warning>
 }
 
 function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overlaps {
-  const found: Overlaps = { unproven: new Set() }
+  const found: Overlaps = { unproven: new Map() }
   const beginnings = new Map(sites.flat().map(span => [span, clocks.after(span.from)]))
   const lead = (a: Span, b: Span): number => (beginnings.get(a)?.(b.until) ?? -Infinity) - roundingMs
   const ends = new Map(sites.flat().map(span => [span, clocks.after(span.believed.until)]))
   const gap = (a: Span, b: Span): number => ends.get(a)?.(b.called) ?? -Infinity
   for (const [earlier, later] of rivalsIn(sites)) {
     const ms = lead(later, earlier)
-    for (const text of unprovenEnd(earlier, later)) found.unproven.add(text)
+    for (const one of unprovenEnd(earlier, later)) found.unproven.set(one.text, one)
     if (ms > 0 && lead(earlier, later) > 0) {
       if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
     } else if (gap(earlier, later) < 0 && gap(later, earlier) < 0) {
@@ -125,18 +127,18 @@ function* rivalsIn(sites: readonly (readonly Span[])[]): Generator<readonly [Spa
 }
 
 /** Nothing is named if the node followed the resource up to its end, or if the end was shown before the other start. */
-function unprovenEnd({ resource, host, believed, ended }: Span, later: Span): string[] {
+function unprovenEnd({ resource, host, believed, ended }: Span, later: Span): Warning[] {
   if (ended && (believed.until.time === ended.time || ended.wall <= later.called.wall)) return []
-  return [
-    `whether ${resource} had ended on ${host} before it began on ${later.host}: no trace shows a stop or a fencing`,
-  ]
+  const text = `no trace shows a stop or a fencing of ${resource} on ${host} before it began on ${later.host}`
+  const note = `whether ${resource} had ended on ${host} before it began on ${later.host}: no trace shows a stop or a fencing`
+  return [{ kind: 'unknownRole', resource, text, note }]
 }
 
 function overlapText(earlier: Span, later: Span): string {
   return `${later.resource} was ${later.promoted ? 'promoted' : 'active'} at two sites: on ${earlier.host}, and on ${later.host}`
 }
 
-function coverageOf(verdicts: readonly Coverage[], notes: readonly string[]): Coverage {
+function coverageOf(verdicts: readonly Coverage[], warnings: readonly Warning[], notes: readonly string[]): Coverage {
   const sum = (of: (one: Coverage) => number): number => verdicts.reduce((total, one) => total + of(one), 0)
   const rings = verdicts.filter(one => one.addresses === undefined)
   return {
@@ -147,5 +149,6 @@ function coverageOf(verdicts: readonly Coverage[], notes: readonly string[]): Co
     unverified: 0,
     properties: [sitesProperty],
     notes,
+    ...(warnings.length > 0 && { warnings }),
   }
 }

@@ -66,7 +66,7 @@ function definitionOf(lineage: readonly Element[]): Found {
   return { provider, type, parameters, open, operations }
 }
 
-function named(holders: readonly Element[], ...path: readonly string[]): readonly Element[] {
+export function named(holders: readonly Element[], ...path: readonly string[]): readonly Element[] {
   return path.reduce((all, name) => all.flatMap(one => one.children.filter(child => child.name === name)), holders)
 }
 
