@@ -2,11 +2,10 @@ import type { Entry } from './entries.ts'
 import type { History } from './history.ts'
 import type { Outage } from './outages.ts'
 import { within } from './periods.ts'
+import { decisionBehind } from './plans.ts'
 
 /** A plan follows its command within this time, even on a slow disk. */
 const planMs = 30_000
-/** An action may wait this long for others. */
-const transitionMs = 600_000
 
 /** The command that began an incident: the plan that followed it has ordered the first thing that stopped or failed. */
 export function commandOf(
@@ -30,11 +29,10 @@ export function commandOf(
     const revoke = latest(at, /^ticket /)
     if (revoke) return revoke
   }
-  const decision = within(history.all('decision'), at - transitionMs, at).findLast(
-    one => one.verb !== undefined && names.includes(one.subject ?? ''),
-  )
-  const command = decision && latest(decision.at, /^(?!fence |ticket )/)
-  if (!command || history.ringOf(command.node) !== history.ringOf(decision.by)) return undefined
+  const node = isPlanned ? outage.left : action?.node
+  const decision = node && decisionBehind(history, node, names, at)
+  const command = decision ? latest(decision.at, /^(?!fence |ticket )/) : undefined
+  if (!decision || !command || history.ringOf(command.node) !== history.ringOf(decision.by)) return undefined
   // An earlier plan has answered the command already, or a change of the ring has come between.
   const between = within(history.all('decision'), command.at, decision.at - 1).filter(one => one.verb)
   return between.length + within(history.all('lost'), command.at, decision.at).length === 0 ? command : undefined

@@ -78,6 +78,22 @@ test('a stop of which only the result is known gives a lower bound', () => {
   ])
 })
 
+test('the decision bounds a stop that its node has not recorded, and the command before it is named', () => {
+  const entries = [
+    ...action('a', 1000, 1000, 'start'),
+    { kind: 'command', by: 'b', node: 'b', at: 29_900, text: 'move db to b' },
+    decision('b', 29_900),
+    { ...action('a', 31_000, 31_000, 'stop')[0], by: 'b', result: 'failed' },
+    { ...role('a', 31_000, 'failed'), by: 'b' },
+    { ...decision('b', 31_000), verb: 'recover' },
+    ...action('b', 39_000, 39_900, 'start'),
+  ]
+  const account = accountOf(new History([ring('node', ['a', 'b'], entries, { untraced: ['a'] })]))
+  expect(summaryOf(account, account.incidents[0]).headline).toMatch(
+    /"move db to b".* db was down for at most 10\.0 s\.$/,
+  )
+})
+
 test('an incident is over when its last outage ends, although a disk stays slow', () => {
   const entries = [
     ...stopped,

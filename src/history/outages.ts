@@ -14,6 +14,7 @@ import type { Entry, Key, Period } from './entries.ts'
 import type { History } from './history.ts'
 import { exactly, isWide, type Moment, momentOf } from './moments.ts'
 import { firstWhere, overlapping, union, within, without } from './periods.ts'
+import { decisionBehind } from './plans.ts'
 import { type Service, type Stay, servingOf } from './services.ts'
 
 /** What the cluster was doing or waiting for. `new ring` follows a fencing that was quicker than the token's timeout. */
@@ -108,11 +109,12 @@ function gapsOf(
       const isReported = first !== undefined && !history.isTraced(node, from)
       const [silence] = first ? [] : overlapping(history.absencesOf(node), { from, until: from + 1 })
       const mayHaveRun = silence !== undefined && !isEndRecorded(history, node, silence)
-      const isLate = isReported || (silence !== undefined && wasNeverHeard(history, node, from))
-      const reached = beginning.get(until)?.node
       const isOrderly = first?.task === 'stop' || first?.task === 'demote'
+      const decided = isReported && isOrderly ? decisionBehind(history, node, [service.name], from) : undefined
+      const isLate = (isReported && !decided) || (silence !== undefined && wasNeverHeard(history, node, from))
+      const reached = beginning.get(until)?.node
       const lost = silence && service.stays.find(one => one.isLost && one.node === node && one.from === from)
-      const known = isReported ? exactly(from) : changeAt(node, from)
+      const known = isReported ? { from: decided?.at ?? from, until: from } : changeAt(node, from)
       const end = silence ? { from, until: Math.min(until, lost?.until ?? until) } : known
       const began = { ...end, from: Math.max(end.from, ending.get(from)?.from ?? from) }
       const back = changeAt(reached, until)
@@ -221,7 +223,7 @@ function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[
   const during = <E extends Entry>(entries: readonly E[]): E[] => within(entries, from, until)
   const fenced = during(history.all('fencing', left)).find(one => one.isDone)
   const lost = during(history.all('lost', left)).find(one => !gap.isOrderly && one.at <= (fenced?.at ?? until))
-  const isFound = !isSilent && began.until > from
+  const isFound = !isSilent && !gap.isOrderly && began.until > from
   const grants = gap.services.some(one => one.needsTicket) || history.ringOf(left) !== history.ringOf(reached ?? left)
   const granted = during(history.all('ticket')).findLast(one => one.state === 'granted')
   const milestones: readonly (readonly [Phase['name'], number | undefined])[] = [

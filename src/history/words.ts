@@ -84,6 +84,8 @@ export function phasesText({ phases }: Outage): string {
 }
 
 export function phaseText({ name, from, until, isBound }: Phase): string {
+  // The clocks of two machines are compared no more precisely.
+  if (until - from < 95) return `${name} under 0.1 s`
   return `${name} ${isBound ? 'at most ' : ''}${lengthText(until - from)}`
 }
 
