@@ -7,7 +7,7 @@ import { decisionBehind } from './plans.ts'
 /** A plan follows its command within this time, even on a slow disk. */
 const planMs = 30_000
 
-/** The command that began an incident: the plan that followed it has ordered the first thing that stopped or failed. */
+/** The command that began an incident: the first plan after it has ordered the first thing that stopped or failed. */
 export function commandOf(
   history: History,
   incident: { readonly from: number; readonly faults: readonly Entry[]; readonly outages: readonly Outage[] },
@@ -33,7 +33,9 @@ export function commandOf(
   const decision = node && decisionBehind(history, node, names, at)
   const command = decision ? latest(decision.at, /^(?!fence |ticket )/) : undefined
   if (!decision || !command || history.ringOf(command.node) !== history.ringOf(decision.by)) return undefined
-  // An earlier plan has answered the command already, or a change of the ring has come between.
-  const between = within(history.all('decision'), command.at, decision.at - 1).filter(one => one.verb)
-  return between.length + within(history.all('lost'), command.at, decision.at).length === 0 ? command : undefined
+  if (decision.at > (command.answered ?? Infinity)) return undefined
+  const others = (['lost', 'shutdown'] as const).flatMap((kind): Entry[] =>
+    within(history.all(kind), command.at, decision.at),
+  )
+  return others.length === 0 ? command : undefined
 }

@@ -110,8 +110,8 @@ interface Bodies {
   }
   parent: { readonly node: Key; readonly parent: Key | undefined }
   cib: { readonly epoch: number }
-  /** The node was given this command, by an operator or by a program. */
-  command: { readonly node: Key; readonly text: string }
+  /** The node was given this command, by an operator or by a program. It is `answered` at the next plan. */
+  command: { readonly node: Key; readonly text: string; answered?: number }
   /** The recorder has started without its state. It has a CIB again when it is `restored`. */
   'state-lost': { readonly why: string; restored?: number }
   /** A monitor has found a resource promoted beside as many as may be. */

@@ -43,6 +43,11 @@ async function accountOf(stores, options = {}) {
 
 const sentencesOf = account => account.incidents.map(one => summaryOf(account, one).headline)
 
+test('the start of a daemon is dated at the beginning of its trace', async () => {
+  const starts = withTraces([], await accountOf(['idle'])).facts.filter(one => one.kind === 'started')
+  expect(starts.map(one => one.at < 1000)).toEqual([true, true, true])
+})
+
 test('a healthy cluster has no incident', async () => {
   expect(await accountOf(['idle'])).toMatchObject({ incidents: [], outages: [] })
 })

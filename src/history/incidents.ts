@@ -173,6 +173,8 @@ function periodOf(history: History, fault: Fault): Period {
       return { from: fencingBegan(history, fault), until: fault.learnt ?? at }
     case 'traced':
       return { from: fault.until, until: fault.until }
+    case 'second-primary':
+      return { from: at, until: demotionOf(history, fault)?.at ?? history.until }
     case 'state-lost':
       return { from: at, until: fault.restored ?? at }
     case 'lease':
@@ -183,6 +185,12 @@ function periodOf(history: History, fault: Fault): Period {
     default:
       return { from: at, until: 'until' in fault ? fault.until : at }
   }
+}
+
+/** The change of role that has ended a second primary. */
+export function demotionOf(history: History, { by, resource, at }: Entry<'second-primary'>): Entry<'role'> | undefined {
+  const roles = within(history.all('role', by), at, history.until).filter(one => one.resource === resource)
+  return roles.find(one => one.role === 'stopped') ?? roles.find(one => one.role === 'started')
 }
 
 /** The decision that a fencing carried out, if the scheduler made one. */

@@ -94,6 +94,16 @@ test('the decision bounds a stop that its node has not recorded, and the command
   )
 })
 
+test('a command that an earlier plan has answered is not blamed', () => {
+  const headline = answered => {
+    const command = { kind: 'command', by: 'b', node: 'b', at: 20_000, answered, text: 'attribute a rack' }
+    const account = accountOf(new History([ring('node', ['a', 'b'], [command, ...stopped])]))
+    return summaryOf(account, account.incidents[0]).headline
+  }
+  expect(headline(29_900)).toContain('attribute a rack')
+  expect(headline(20_100)).toMatch(/^At 00:00:29 a was put in standby\./)
+})
+
 test('an incident is over when its last outage ends, although a disk stays slow', () => {
   const entries = [
     ...stopped,

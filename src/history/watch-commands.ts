@@ -1,8 +1,9 @@
-import type { ApplyRequest, ClusterRequest } from '../../gen/cluster/messages.ts'
+import type { ApplyRequest, ClusterRequest, Planned } from '../../gen/cluster/messages.ts'
 import type { Revised } from '../../gen/cluster/properties.ts'
 import type { ReplicatorState } from '../../gen/cluster/replication.ts'
 import { tags } from '../../gen/tags.ts'
 import type { NodeId } from '../core/machine.ts'
+import type { Entry } from './entries.ts'
 import type { Journal, Step, Watcher } from './step.ts'
 import { firstOfRing } from './watch-fencing.ts'
 
@@ -13,9 +14,11 @@ const ofTicketMember = /^(?:set|delete) ticket-\S+ in crm_config$/
 /** Follows the changes of the CIB, and the other commands that can stop a resource. */
 export function watchCommands(journal: Journal): Watcher {
   const isFirst = firstOfRing()
+  const unanswered: Entry<'command'>[] = []
 
   function add(step: Step, origin: NodeId, text: string | undefined): void {
-    if (text) journal.add(step, { kind: 'command', node: journal.keyOf(origin), text: text.slice(0, longestCommand) })
+    const node = journal.keyOf(origin)
+    if (text) unanswered.push(journal.add(step, { kind: 'command', node, text: text.slice(0, longestCommand) }))
   }
 
   function textOf(order: ClusterRequest): string | undefined {
@@ -39,6 +42,9 @@ export function watchCommands(journal: Journal): Watcher {
       [tags.ApplyRequest]: (step, { order, from }: ApplyRequest) => {
         const text = textOf(order)
         if (text && isFirst(`${from} ${order.canonical}`, step)) add(step, from, text)
+      },
+      Planned: (step, { place }: Planned) => {
+        if (isFirst(place.canonical, step)) for (const one of unanswered.splice(0)) one.answered = step.time
       },
       RevokeTicket: step => add(step, step.node.self, 'ticket revoke'),
       ReleaseTicket: step => add(step, step.node.self, 'ticket release'),

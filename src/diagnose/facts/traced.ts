@@ -35,7 +35,7 @@ export function withTraces(logged: readonly Fact[], account: Account | undefined
   const stated = history.entries.flatMap(entry => {
     const host = history.nameOf(entry.by)
     return statedBy(history, entry, members).map((fact): Fact => {
-      const at = fact.kind === 'fence-requested' ? entry.at : momentOf(history, entry).from
+      const at = /^(?:fence-requested|started)$/.test(fact.kind) ? entry.at : momentOf(history, entry).from
       const told = { file: ofTrace + host, line: entry.index, time: isoText(at), at }
       if (!toldOf.has(entry)) toldOf.set(entry, told)
       const device = devices.has(fact.resource ?? '') && ({ isDevice: true } as const)

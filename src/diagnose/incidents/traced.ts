@@ -3,7 +3,7 @@ import type { Clause } from '../../history/clause.ts'
 import { longestFirst, outageText } from '../../history/costs.ts'
 import type { Entry } from '../../history/entries.ts'
 import { type History, subjectOf } from '../../history/history.ts'
-import { type Account, type Incident, isGrave, latestOf } from '../../history/incidents.ts'
+import { type Account, demotionOf, type Incident, isGrave, latestOf } from '../../history/incidents.ts'
 import { lengthOf, type Outage } from '../../history/outages.ts'
 import { within } from '../../history/periods.ts'
 import { sentenceOf, summaryOf } from '../../history/summary.ts'
@@ -131,10 +131,11 @@ function jsonOf({ nameOf }: History, outage: Outage): TracedOutage {
   return { resource: name, left: nameOf(left), began, ...end, least, most: most === Infinity ? null : most }
 }
 
-/** A node still lacks its CIB, or the last attempt to fence one has failed, and it has not returned. */
+/** A node still lacks its CIB or has a second primary, or the last attempt to fence one has failed, and it has not returned. */
 function isUnresolved(history: History, { faults }: Incident): boolean {
   return faults.some(one => {
     if (one.kind === 'state-lost') return one.restored === undefined
+    if (one.kind === 'second-primary') return !demotionOf(history, one)
     if (one.kind !== 'fence-call' && (one.kind !== 'fencing' || one.isDone)) return false
     const isFenced = within(history.all('fencing', one.node), one.at, history.until).some(it => it.isDone)
     return !isFenced && !history.all('contact', one.node).some(it => it.until > one.at + skew)

@@ -44,6 +44,9 @@ export function specialLines({ warnings = [], gaps = [], runtime, period }: Cove
     ...rest(warnings.length, 'warning'),
     ...shown.slice(0, maxShown).map(gapLine),
     ...rest(shown.length, 'gap'),
+    ...((runtime?.clockOffset ?? 0) >= 500
+      ? ["the clocks differ: each time in this verdict is that of a node's own clock"]
+      : []),
   ].map(line => `  ${line}`)
 }
 
