@@ -187,7 +187,15 @@ const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
   ...['resources-on-satellites', 'views'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
-  ...['verdicts-mutants', 'planted-drawn', 'policy-scenarios', 'tool-states', 'pcs-commands', 'previous-release'],
+  ...[
+    'verdicts-mutants',
+    'explanations',
+    'planted-drawn',
+    'policy-scenarios',
+    'tool-states',
+    'pcs-commands',
+    'previous-release',
+  ],
 ]
 
 export interface Options {

@@ -23,3 +23,13 @@ test.each([
 ])('%s breaks the contract', (_, received) => {
   expect(arrivals([1, 2, 3], received)).toEqual([true, false])
 })
+
+test('a connection is not judged once a receipt has been replayed before its send', () => {
+  const connections = new Connections()
+  const send = (kind, hash) => connections.send(1, 2, stack('Satellite'), { kind }, hash)
+  send('Hello', 0)
+  send('Data', 1)
+  connections.receive(1, 2, 2)
+  for (const hash of [2, 3]) send('Data', hash)
+  expect([1, 4].map(hash => connections.receive(1, 2, hash))).toEqual([true, true])
+})

@@ -11,6 +11,8 @@ interface Flow {
   readonly sent: number[]
   /** A message has arrived since the `Hello`. Those before it may have met no connection. */
   isWhole: boolean
+  /** The hashes of the messages that have arrived without a known send. */
+  readonly early: Set<number>
 }
 
 /** The check of a flow ends when its receiver has fallen this far behind, which bounds the memory. */
@@ -25,13 +27,15 @@ export class Connections {
   /** `receiver` is the stack of the node `to`, if the same release records it now. */
   send(from: NodeId, to: NodeId, receiver: Stack | undefined, message: Named, hash: number): void {
     if (receiver && message.kind === 'Hello' && hasMachine(receiver, 'Satellite')) {
-      for (const key of [keyOf(from, to), keyOf(to, from)]) this.#flows.set(key, { sent: [], isWhole: false })
+      for (const key of [keyOf(from, to), keyOf(to, from)])
+        this.#flows.set(key, { sent: [], isWhole: false, early: new Set() })
       return
     }
     const flow = this.#flows.size > 0 ? this.#flows.get(keyOf(from, to)) : undefined
     // A node drops the messages that it does not know.
     if (!flow || !receiver?.machines.some(one => one.receives.some(known => known.name === message.kind))) return
-    if (flow.sent.push(hash) > mostInFlight) this.#flows.delete(keyOf(from, to))
+    // A receipt that was replayed before its send shows that the two traces are not in step.
+    if (flow.early.has(hash) || flow.sent.push(hash) > mostInFlight) this.#flows.delete(keyOf(from, to))
   }
 
   /** Returns whether the contract permits this arrival. */
@@ -46,6 +50,7 @@ export class Connections {
     }
     flow.sent.splice(0, at + 1)
     flow.isWhole = at >= 0
+    if (at < 0 && flow.early.size < mostInFlight) flow.early.add(hash)
     return true
   }
 

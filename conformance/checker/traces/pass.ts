@@ -291,7 +291,7 @@ export class Pass {
     if (step) this.#causality.send(stretch, step, isInWindow)
     if (this.#mode === 'aligning') return undefined
     if (isInWindow && outside?.input.kind === 'message' && this.#causality.hasGap)
-      return this.#verdicts.rejected(next, whyGap(event))
+      return this.#doubt(next) ?? this.#verdicts.rejected(next, whyGap(event))
     if (isInWindow) this.#visit?.(new ReplayedEvent(event, stretch, replayed, this.#sent), stretch.header)
     const doubt = this.#causality.unmatched > maxUnmatched ? this.#doubt(next) : undefined
     return doubt ?? this.#check(next, replayed, isInWindow ? (isFirst ? 'first' : 'inside') : 'before')

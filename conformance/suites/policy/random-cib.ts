@@ -75,6 +75,8 @@ export class RandomCluster {
   #options(draws: Draws): string {
     return this.#pairs('cluster_property_set', 'options', {
       'stonith-enabled': draws.random.chance(0.7),
+      // This is the default of Pacemaker 3, but not of 2.1.5.
+      'concurrent-fencing': true,
       'no-quorum-policy': draws.maybe(0.5, 'ignore', 'freeze', 'demote'),
       'placement-strategy': draws.ifRecent(0.15, 'utilization', 'balanced', 'minimal'),
       'symmetric-cluster': draws.ifRecent(0.04, false),

@@ -13,7 +13,7 @@ const answers: Readonly<Record<string, readonly [string, RegExp]>> = {
   '06': ['forgiven runsOnce survives', /st-null is not real fencing/],
   '07': ['allRun cleared managed runsOnce', /\(checked\): set is-managed=true for web-group/],
   '08': ['effective runsOnce', /remove the role of virtualip/],
-  '09': ['allRun cleared ordered runsOnce', /\(checked\): run pcs resource clear centreon/],
+  '09': ['allRun cleared runsOnce', /\(checked\): run pcs resource clear centreon/],
   '10': ['forgiven grouped runsOnce staysPut survives', /cleanup dummyb_2.*-5000/],
   '11': ['valid', /^\S+:66: .*res_haproxy_1[^\n]*\n$/],
   '13': ['everywhere runsOnce settles', /Not on node-1: symmetric-cluster is false/],

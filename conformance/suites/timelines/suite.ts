@@ -18,7 +18,7 @@ const causes: Readonly<Record<string, RegExp>> = {
   'power-loss': /OP fell silent \(as in a power loss.* op\d fenced OP/,
   partition: /OP was cut off from op1 and op2.* OP lost quorum.* op\d fenced OP/,
   'failed-stop': /found db stopped on OP.* the stop of db failed on OP \(the data directory is busy\).* op\d fenced OP/,
-  'slow-disk': /OP was put in standby.* the disks of op1 and op2 were slow/,
+  'slow-disk': /command "standby OP.* the disks of op1 and op2 were slow/,
   'lost-parent': /OP fell silent.* op\d adopted the satellite op4.* site kept running on op4, and no resource was down/,
   sites: /\(OP\) lost contact with the ticket members.* lost ticket shop when its lease expired.* \(op2\) took it over/,
 }
@@ -64,13 +64,14 @@ export async function compare(name: string, folder: string): Promise<Result> {
   }
   const { victim, resources }: Observed = JSON.parse(readFileSync(path.join(folder, 'observed.json'), 'utf8'))
   const [stores, file] = [path.join(folder, 'stores'), path.join(folder, 'page.html')]
-  const cause = new RegExp((causes[name] as RegExp).source.replaceAll('OP', victim))
+  const cause = new RegExp((causes[name] as RegExp).source.replaceAll('OP', victim), 'i')
   function checkSentence(source: string, sentence: string): void {
     expect(`${source} matches ${cause}: ${sentence}`, cause.test(sentence))
     for (const [resource, { down, on }] of Object.entries(resources)) {
       const subject = resource === 'web' ? 'site' : resource
-      const [, host = on, length = '0', unit] =
-        new RegExp(`${subject} moved from op\\d to (op\\d) and was down for ([\\d.]+) (m?s)`).exec(sentence) ?? []
+      const [, host = on] = new RegExp(`${subject}[^.]* moved from op\\d to (op\\d)`).exec(sentence) ?? []
+      const upperBound = `${subject} was down for (?:at most |between \\S+ m?s and )?([\\d.]+) (m?s)`
+      const [, length = '0', unit] = new RegExp(upperBound).exec(sentence) ?? []
       const seconds = Number(length) / (unit === 'ms' ? 1000 : 1)
       const figures = `${resource} was down for ${seconds} s by ${source}, and for ${down.toFixed(1)} s by the observer`
       expect(

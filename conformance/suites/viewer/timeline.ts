@@ -71,7 +71,7 @@ export const timelineScenarios: readonly Scenario[] = [
       check('the verdict', (await page.text('#verdict')).startsWith('✓ accepted All '), true)
       check(
         'the incident',
-        /^At 00:01:(29|30) node-1 was cut off from .* moved from node-1 to .* and was down for/.test(
+        /^At 00:01:(29|30) node-1 was cut off from .* moved from node-1 to .*\. \S+ was down for/.test(
           await page.text('#incident'),
         ),
         true,
@@ -81,7 +81,7 @@ export const timelineScenarios: readonly Scenario[] = [
       check('overlapping labels', await page.evaluate(overlapsOf(labels)), 0)
       await page.press('p')
       check('the one before', /^At 00:00:(29|30) node-2 fell silent/.test(await page.text('#incident')), true)
-      check('its outage has a length', /^down 6\.\d s$|^down 7\.\d s$/.test(await page.text('.length')), true)
+      check('its outage has a length', /^down at most [67]\.\d s$/.test(await page.text('.length')), true)
       const pattern = (look: string): string =>
         `getComputedStyle(document.querySelector('#legend .${look}')).backgroundImage`
       check(
