@@ -69,14 +69,14 @@ export async function compare(name: string, folder: string): Promise<Result> {
     expect(`${source} matches ${cause}: ${sentence}`, cause.test(sentence))
     for (const [resource, { down, on }] of Object.entries(resources)) {
       const subject = resource === 'web' ? 'site' : resource
-      const [, host = on] = new RegExp(`${subject}[^.]* moved from op\\d to (op\\d)`).exec(sentence) ?? []
+      const move = new RegExp(`${subject}[^.]* (?:moved from op\\d to|started on(?: op\\d and)?) ${on}`)
       const upperBound = `${subject} was down for (?:at most |between \\S+ m?s and )?([\\d.]+) (m?s)`
       const [, length = '0', unit] = new RegExp(upperBound).exec(sentence) ?? []
       const seconds = Number(length) / (unit === 'ms' ? 1000 : 1)
       const figures = `${resource} was down for ${seconds} s by ${source}, and for ${down.toFixed(1)} s by the observer`
       expect(
         `${source} names a move of ${resource} to ${on}`,
-        host === on && (unit !== undefined || sentence.includes('no resource was down')),
+        unit === undefined ? sentence.includes('no resource was down') : move.test(sentence),
       )
       expect(`at most ${toleranceSeconds} s between these: ${figures}`, Math.abs(seconds - down) <= toleranceSeconds)
       if (source === 'the page') result.told.push(`${name}: ${figures}`)
