@@ -29,11 +29,11 @@ export type ClusterState = Rec & {
   /** unresponsive */ readonly silent: SortedSet<string>
   /** lostNodes */ readonly away: SortedSet<number>
   readonly permanentlyScored: SortedSet<string>
-  readonly permanentScores: SortedMap<number, List<Promotion>>
   readonly standby: SortedSet<number>
   readonly maintenance: SortedSet<number>
   readonly revoked: SortedSet<string>
   /** quorumLost */ readonly outvoted: boolean
+  readonly permanentScores: SortedMap<number, List<Promotion>>
 }
 
 export const DefectShape: RecordShape = {
@@ -59,11 +59,11 @@ export const ClusterStateShape: RecordShape = {
     { name: 'silent', source: 'unresponsive', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'away', source: 'lostNodes', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'permanentlyScored', shape: { kind: 'set', of: { kind: 'text' } } },
-    { name: 'permanentScores', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'list', of: PromotionShape } } },
     { name: 'standby', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'maintenance', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'revoked', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'outvoted', source: 'quorumLost', shape: { kind: 'bool' } },
+    { name: 'permanentScores', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'list', of: PromotionShape } } },
   ],
 }
 
@@ -75,11 +75,11 @@ const ClusterState$ = maker<ClusterState>(
   'silent',
   'away',
   'permanentlyScored',
-  'permanentScores',
   'standby',
   'maintenance',
   'revoked',
   'outvoted',
+  'permanentScores',
 )
 
 /** The attribute value "1", which also counts as true. */
@@ -93,11 +93,11 @@ export function stateWithoutFaults(cib: Cib): ClusterState {
     silent: emptySet<string>(),
     away: emptySet<number>(),
     permanentlyScored: emptySet<string>(),
-    permanentScores: emptyMap<number, List<Promotion>>(),
     standby: emptySet<number>(),
     maintenance: emptySet<number>(),
     revoked: emptySet<string>(),
     outvoted: false,
+    permanentScores: emptyMap<number, List<Promotion>>(),
   })
 }
 

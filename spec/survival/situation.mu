@@ -20,13 +20,13 @@ type ClusterState as "Situation" = {
   lostNodes as "away": set<int>,
   // The resources whose promotion scores are node attributes in the configuration, which a stop does not remove.
   permanentlyScored: set<text>,
-  // Those scores for each node, which also outlast its restart.
-  permanentScores: map<int, list<Promotion>> = {},
   // The remaining fields record the injected faults that a later event may undo. `revoked` lists tickets.
   standby: set<int>,
   maintenance: set<int>,
   revoked: set<text>,
-  quorumLost as "outvoted": bool
+  quorumLost as "outvoted": bool,
+  // The scores of `permanentlyScored` for each node, which also outlast its restart.
+  permanentScores: map<int, list<Promotion>> = {}
 }
 
 fn stateWithoutFaults(cib: Cib): ClusterState =
