@@ -249,7 +249,7 @@ model PromotedAfterProbe of ClusterGuarantees {
   always hasPrimary:
     (forall n in members: n.up and n.idle) and 2.Trials.active implies 1.Trials.promoted or 2.Trials.promoted
   sometimes returns: 2.up and 2.Trials.promoted and 2.Trials.boot == 1
-  expect holds, distinct 6_630
+  expect holds, distinct 6_622
 }
 
 /// A daemon is restarted, and rejoins while the device is still fencing its node.
