@@ -14,6 +14,7 @@ import { linkMachines } from '../../../src/spec-loader/load.ts'
 import { conform } from '../traces/conform.ts'
 import { linkRelease } from '../traces/linked-release.ts'
 import { report } from '../traces/report.ts'
+import { hasSend } from './traces.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-booth-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -72,4 +73,10 @@ test.each(['paused', 'killed'] as const)('the grant of an owner that is %s count
 
 test('a lease that ends early is rejected at its timer', () => {
   expect(takenOver(500_000, 'killed', true)).toMatch(/the timer expires fired early.* at least 660000 ms/)
+})
+
+test('of the messages of a member, only Unlisted needs no recorded send', () => {
+  const member = { stack: { name: 'TicketMember', machines: [{ name: 'Ticket' }] } }
+  const kinds = ['Unlisted', 'Ack'].filter(kind => hasSend(member, { kind: 'message', from: 1, message: { kind } }))
+  expect(kinds).toEqual(['Ack'])
 })

@@ -1,4 +1,4 @@
-import type { Named, NodeId } from '../../../src/core/machine.ts'
+import type { Input, Named, NodeId } from '../../../src/core/machine.ts'
 import type { Node, Stack } from '../../../src/core/stack.ts'
 import { rec } from '../../../src/core/value.ts'
 
@@ -19,4 +19,9 @@ export function inWholeSeconds({ stack }: Node, message: Named): Named | undefin
 export function addressesOf({ stack, contexts }: Node): readonly (readonly [NodeId, string])[] {
   const { addresses = [] } = (contexts[0]?.config ?? {}) as { readonly addresses?: Iterable<readonly [NodeId, string]> }
   return isMember(stack) ? [...addresses] : []
+}
+
+/** Whether an input is a message that a step must have sent. A member's network also reports a refused connection as `Unlisted`. */
+export function hasSend({ stack }: Node, input: Input): input is Extract<Input, { kind: 'message' }> {
+  return input.kind === 'message' && !(input.message.kind === 'Unlisted' && isMember(stack))
 }

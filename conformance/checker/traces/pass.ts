@@ -7,6 +7,7 @@ import type { Instant } from '../../../src/trace/instants.ts'
 import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
 import { parseSegmentName } from '../../../src/trace/segments.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
+import { hasSend } from '../booth/traces.ts'
 import { sayBroken } from '../broken-properties.ts'
 import { Alignment, placeOf } from './alignment.ts'
 import { Causality, type Mode } from './causality.ts'
@@ -262,7 +263,7 @@ export class Pass {
     return () => {
       if (hash === undefined) {
         const outside = this.#inputs.see(stretch.node.stack, event)
-        if ('why' in outside || outside.input.kind !== 'message') return 0
+        if ('why' in outside || !hasSend(stretch.node, outside.input)) return 0
         hash = hashOf(outside.input.message)
         this.#arriving.set(event.node, hash)
       }
@@ -287,7 +288,7 @@ export class Pass {
     const { outside, step } = replayed
     if (isInWindow && !step) this.#extent.halts(event)
     this.#sent = undefined
-    if (outside?.input.kind === 'message') this.#receive(stretch, outside.input, isInWindow)
+    if (outside && hasSend(stretch.node, outside.input)) this.#receive(stretch, outside.input, isInWindow)
     if (step) this.#causality.send(stretch, step, isInWindow)
     if (this.#mode === 'aligning') return undefined
     if (isInWindow && outside?.input.kind === 'message' && this.#causality.hasGap)

@@ -134,6 +134,14 @@ test.each(broken)('the rule %s reports "%s"', (rule, why, steps) => {
   expect(firstFault(steps)).toEqual({ rule, why: expect.stringContaining(why) })
 })
 
+test('no save has to begin while the probe of the disk has failed', () => {
+  const told = failing => ({ input: { kind: 'signal', signal: { kind: 'DiskChanged', failing } } })
+  expect([true, false].map(one => firstFault([told(one), changes, {}], 'beforeSends')?.rule)).toEqual([
+    undefined,
+    'saved',
+  ])
+})
+
 test('every rule has a failing case, except that for two nodes and those of translations.test.ts and readings.test.ts', () => {
   expect(Object.keys(rules).filter(rule => !broken.some(([one]) => one === rule))).toEqual([
     'received',

@@ -1,3 +1,4 @@
+import type { DiskChanged } from '../../../../gen/cluster/replication/storage.ts'
 import type { AwaitSave, SaveEnded } from '../../../../gen/totem/saves.ts'
 import { changedMachines, durableComparator } from '../../../../src/core/durable.ts'
 import type { Named } from '../../../../src/core/machine.ts'
@@ -27,7 +28,7 @@ export function saveRules(stack: Stack, inBackground: boolean, tally: Tally, isF
   let state: NodeState | undefined
   let [version, savedVersion] = [-1, -1]
   let running: { readonly version: number; readonly state: NodeState } | undefined
-  let [isFailing, isUnknown, isMarked] = [false, false, false]
+  let [isFailing, isProbeFailing, isUnknown, isMarked] = [false, false, false, false]
 
   function saw(one: Observation): Fault | undefined {
     if (one.kind === 'unsaved') isMarked = true
@@ -44,7 +45,8 @@ export function saveRules(stack: Stack, inBackground: boolean, tally: Tally, isF
   }
 
   function outstanding(): Fault | undefined {
-    if (savedVersion >= version || (inBackground && (running || isFailing || isUnknown))) return undefined
+    if (savedVersion >= version || (inBackground && (running || isFailing || isProbeFailing || isUnknown)))
+      return undefined
     const what = inBackground ? 'but no save began' : 'which was not saved'
     savedVersion = version
     return { rule: 'saved', why: `event ${version} changed the durable state, ${what} before the next step` }
@@ -63,6 +65,9 @@ export function saveRules(stack: Stack, inBackground: boolean, tally: Tally, isF
   }
 
   function took({ index, before, step, outside: { input }, signals }: Taken): Fault | undefined {
+    // A probe of the disk may fail or hang without any save.
+    if (input.kind === 'signal' && input.signal.kind === 'DiskChanged')
+      isProbeFailing = (input.signal as DiskChanged).failing
     isUnknown = isMarked && (isUnknown || !state)
     isMarked = false
     const fault = outstanding() ?? (input.kind === 'signal' ? answered(input.signal) : undefined)
