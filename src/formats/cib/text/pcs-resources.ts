@@ -63,7 +63,9 @@ function addOperation(one: DraftElement, words: Words, draft: Draft, replaces: b
 function cloned(one: DraftElement, sort: string, words: Words, draft: Draft, given?: string): DraftElement {
   const id = given ?? words.take(/^(?!meta$|op$)[^=]+$/) ?? `${one.attributes.id}-${sort === 'master' ? sort : 'clone'}`
   const clone = draft.define('clone', id, words.start)
+  const former = draft.parents.get(one)
   draft.adopt(clone, one, words.start)
+  if (former?.name === 'group' && draft.membersOf(former).length === 0) draft.remove(former, words.start)
   // pcs turns the constraints on a resource into constraints on its new clone.
   draft.spend(words.start, draft.constraints.size)
   for (const { name, attributes } of draft.constraints.values())
@@ -176,7 +178,11 @@ export const resourceCommands = {
   },
   unclone: (words, draft) => {
     const one = named(words, draft)
-    dissolve(draft.parents.get(one) ?? one, [], words.start, draft)
+    const parent = draft.parents.get(one)
+    if (parent?.name !== 'group') return dissolve(parent ?? one, [], words.start, draft)
+    // A member leaves its cloned group, and the clone goes with the last one.
+    draft.release(one, words.start)
+    if (draft.membersOf(parent).length === 0) draft.remove(parent, words.start)
   },
   'group add': (words, draft, flags) => join(words.need('a group'), allNamed(words, draft), words.start, draft, flags),
   'group delete': ungroup,
