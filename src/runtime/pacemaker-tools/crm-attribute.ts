@@ -64,8 +64,11 @@ async function run(command: Command | undefined, flags: Flags, target: Target): 
   const section = sectionOf(flags)
   const holder = holderOf(section, flags, target)
   const node = holder?.attributes.uname
-  const found = selected(pairsIn(section, holder, flags, target), flags)
-  if (command === undefined || command === 'query') return query(section, found, flags)
+  const isQuery = command === undefined || command === 'query'
+  // Pacemaker changes transient attributes by name or pattern, whatever the id.
+  const ignoresId = section === 'status' && !isQuery && pattern !== undefined
+  const found = selected(pairsIn(section, holder, flags, target), ignoresId ? { pattern } : flags)
+  if (isQuery) return query(section, found, flags)
 
   const value = command === 'delete' ? null : literal(flags.update ?? '')
   const setTransient = (name: string): Promise<void> =>
