@@ -9,11 +9,8 @@ export function acceptedAs(command: string, peer: Exit, lines: readonly string[]
   if (peer.code === 108 && command.includes('<cluster_property_set id="cib-bootstrap-options">'))
     return "Pacemaker's daemons have already created cib-bootstrap-options"
   const isAll = (pattern: RegExp): boolean => lines.every(line => pattern.test(line))
-  if (
-    / -r (?:all|each)\b.* -p /.test(command) &&
-    isAll(/^[+-]resources\/clone\[all\].*(?:instance_attributes|utilization)\[/)
-  )
-    return 'a value of a clone goes to its primitive, as in Pacemaker 2.1.5'
+  if (/ -r (?:all|each)\b.* -p /.test(command) && isAll(/^[+-]resources\/clone\[all\].*utilization\[/))
+    return 'Pacemaker cannot set the utilization of a cloned primitive'
   if (/ -r pair .*--meta -d /.test(command) && isAll(/^\+resources\/group\[pair\]\/meta_attributes/))
     return 'only the first value in a group is deleted, as in Pacemaker 2.1.5'
   if (/ -P .* -v /.test(command) && isAll(/^-transient on /))

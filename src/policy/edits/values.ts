@@ -39,10 +39,11 @@ export interface SectionPair extends Pair {
   readonly id?: string | undefined
 }
 
-/** Sets a parameter or meta-attribute. As with crm_resource, a parameter that a clone lacks is set on the cloned resource. */
+/** Sets a parameter or meta-attribute. A parameter that a clone lacks is set on the cloned resource, except by Pacemaker's tools. */
 export function withValue(root: Element, resource: string, kind: ValueSet, pair: Pair): Element {
   const [named] = lineageOf(root, resource)
-  const inner = kind !== 'meta_attributes' && isClone(named) && ownValue(named, kind, pair.name) === undefined
+  const staysOnClone = kind === 'meta_attributes' || (kind === 'instance_attributes' && pair.inUsualSet === true)
+  const inner = !staysOnClone && isClone(named) && ownValue(named, kind, pair.name) === undefined
   const id = idOf((inner ? membersOf(named)[0] : undefined) ?? named)
   return withResources(root, [id], one => withOwnPair(root, one, { kind, id: `${id}-${kind}` }, pair))
 }

@@ -41,6 +41,12 @@ test('crm_resource puts a new value into the set with the usual id', async () =>
   expect(setOf(root, 'priority')).toBe('x-meta_attributes')
 })
 
+test('crm_resource sets a parameter on the clone that it names', async () => {
+  const text = cibOf().replace('</resources>', `<clone id="all">${primitive('each', '')}</clone></resources>`)
+  const { root } = await call(text, 'crm_resource', '-r', 'all', '-p', 'fake', '-v', '2')
+  expect(setOf(root, 'fake')).toBe('all-instance_attributes')
+})
+
 test("Muster's own commands use the set that is there, unless another resource shares it", () => {
   const root = parsed(cibOf()) as Element
   expect(setOf(withValue(root, 'x', 'meta_attributes', { name: 'n', value: '1' }), 'n')).toBe('odd')
