@@ -14,6 +14,7 @@ import type { World } from '../../../src/simulate/cluster/world.ts'
 import type { ReplayedEvent } from '../../checker/traces/selection.ts'
 import type { Recording } from '../../checker/traces/sites/recordings.ts'
 import type { SuiteResult } from '../suite.ts'
+import { selectedSeeds } from '../verdicts/seeds.ts'
 import { rejectionIn, withRecordedRun } from '../verdicts/simulated.ts'
 import { isInjected } from './causes.ts'
 import { type Comparison, judgeOutages } from './outages.ts'
@@ -25,7 +26,6 @@ type Findings = Record<'outages' | 'causes' | 'shifts' | 'verdicts', (string | u
 
 /** The seeds lie above those of the other suites. */
 const seedBase = 40_000_001
-const seedsPerRange = 1000
 const shifts = [-3_600_000, -30_000, -2000, 2000, 30_000, 3_600_000]
 /** A cause is a guess, and a resource may die unseen. These shares lie below those of the first draw, and catch a regression. */
 const leastRight = { outages: 0.85, causes: 0.7, shifts: 0.7 } as const
@@ -35,11 +35,8 @@ const leastRight = { outages: 0.85, causes: 0.7, shifts: 0.7 } as const
  * MUSTER_SEED selects the range of seeds, and MUSTER_ROUNDS their number.
  */
 export async function explanations(): Promise<SuiteResult> {
-  const { MUSTER_NIGHTLY, MUSTER_VERBOSE, MUSTER_SEED = 0, MUSTER_SCENARIOS } = process.env
-  const { MUSTER_ROUNDS = MUSTER_NIGHTLY ? 100 : 3 } = process.env
-  const first = seedBase + seedsPerRange * Number(MUSTER_SEED)
-  const seeds =
-    MUSTER_SCENARIOS?.split(',').map(Number) ?? Array.from({ length: Number(MUSTER_ROUNDS) }, (_, i) => first + i)
+  const { MUSTER_VERBOSE } = process.env
+  const seeds = selectedSeeds(seedBase, 100)
   compileBriefly()
   const all: Findings = { outages: [], causes: [], shifts: [], verdicts: [] }
   const failures: { name: string; lines: string[] }[] = []

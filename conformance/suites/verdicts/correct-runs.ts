@@ -3,22 +3,19 @@ import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
 import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
 import type { SuiteResult } from '../suite.ts'
+import { selectedSeeds } from './seeds.ts'
 import { doubtIn, rejectionIn, withRecordedRun } from './simulated.ts'
 
 /** The seeds lie above those of the other suites. */
 const seedBase = 20_000_001
-const seedsPerRange = 1000
 
 /**
  * Measures false rejections. The simulation knows the true state of its machines, so it says which runs are correct. Their stores are
  * checked whole, and without those of one machine. MUSTER_SEED selects the range of seeds, and MUSTER_ROUNDS their number.
  */
 export async function correctRuns(): Promise<SuiteResult> {
-  const { MUSTER_NIGHTLY, MUSTER_VERBOSE, MUSTER_SEED = 0, MUSTER_SCENARIOS } = process.env
-  const { MUSTER_ROUNDS = MUSTER_NIGHTLY ? 300 : 3 } = process.env
-  const first = seedBase + seedsPerRange * Number(MUSTER_SEED)
-  const seeds =
-    MUSTER_SCENARIOS?.split(',').map(Number) ?? Array.from({ length: Number(MUSTER_ROUNDS) }, (_, i) => first + i)
+  const { MUSTER_VERBOSE } = process.env
+  const seeds = selectedSeeds(seedBase, 300)
   compileBriefly()
   const spec = await shippedSpec()
   const failures: { name: string; lines: string[] }[] = []

@@ -23,8 +23,8 @@ export type ValueSet = 'instance_attributes' | 'meta_attributes' | 'utilization'
 export interface Pair {
   readonly name: string
   readonly value: string | null
-  /** As with Pacemaker's tools, a new pair goes into the set with the usual id, even if its owner has another set. */
-  readonly inUsualSet?: boolean
+  /** Places a new pair as Pacemaker's tools do: in the set with the usual id, and a parameter on the clone that is named. */
+  readonly asTool?: boolean
 }
 
 /** A permanent node attribute, a cluster property or a default. */
@@ -42,7 +42,7 @@ export interface SectionPair extends Pair {
 /** Sets a parameter or meta-attribute. A parameter that a clone lacks is set on the cloned resource, except by Pacemaker's tools. */
 export function withValue(root: Element, resource: string, kind: ValueSet, pair: Pair): Element {
   const [named] = lineageOf(root, resource)
-  const staysOnClone = kind === 'meta_attributes' || (kind === 'instance_attributes' && pair.inUsualSet === true)
+  const staysOnClone = kind === 'meta_attributes' || (kind === 'instance_attributes' && pair.asTool === true)
   const inner = !staysOnClone && isClone(named) && ownValue(named, kind, pair.name) === undefined
   const id = idOf((inner ? membersOf(named)[0] : undefined) ?? named)
   return withResources(root, [id], one => withOwnPair(root, one, { kind, id: `${id}-${kind}` }, pair))
@@ -74,7 +74,7 @@ export function withPair(root: Element, pair: SectionPair, label: string = pair.
     const found = sets.flatMap(set => set.children.filter(isPairNamed(name, pair.id)))
     if (found.length > 0 || value === null)
       return found.every(one => one.attributes.value === value) ? owner : assigned(owner, sets, pair)
-    const old = setId ? sets[0] : setForNewPair(root, sets, id, section === 'crm_config' || pair.inUsualSet)
+    const old = setId ? sets[0] : setForNewPair(root, sets, id, section === 'crm_config' || pair.asTool)
     const set = old ?? element(kind, { id: setId || freshId(root, id, root) })
     const pairId = pair.id ?? freshId(root, `${set.attributes.id ?? id}-${label}`, root)
     const added = element('nvpair', { id: pairId, name, value })
@@ -108,7 +108,7 @@ function withOwnPair(
   root: Element,
   owner: Element,
   { kind, id }: { readonly kind: string; readonly id: string },
-  { name, value, inUsualSet }: Pair,
+  { name, value, asTool }: Pair,
 ): Element {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: XML cannot hold them
   if (/[\x00-\x08\v\f\x0e-\x1f]/.test(name + value)) throw new WrongRequest('a CIB cannot hold control characters')
@@ -126,7 +126,7 @@ function withOwnPair(
     )
   if (holders.length > 0 || value === null) return assigned(owner, holders, { name, value })
   const { element } = elementsAt(root)
-  const old = setForNewPair(root, sets.filter(isPlain), id, inUsualSet)
+  const old = setForNewPair(root, sets.filter(isPlain), id, asTool)
   const set = old ?? element(kind, { id: freshId(root, id) })
   const pair = element('nvpair', { id: freshId(root, `${idOf(set)}-${name}`), name, value })
   return withChild(owner, old, withChild(set, undefined, pair))

@@ -57,7 +57,7 @@ export const attrdUpdater: Tool = defineTool(options, async (call, target) => {
     if ('utilization' in flags && value !== undefined)
       await cluster.edit({
         summary: `set utilization ${name} of ${node}`,
-        change: asChange(root => withNodeUtilization(root, node, { name, value, inUsualSet: true })),
+        change: asChange(root => withNodeUtilization(root, node, { name, value, asTool: true })),
       })
     // A plain update sets the dampening only of a new attribute.
     const isNew = !cluster.attributes().some(one => one.name === name && one.node === node)

@@ -92,7 +92,7 @@ async function run(command: Command | undefined, flags: Flags, target: Target): 
   if ('utilization' in flags)
     await cluster.edit({
       summary: `set utilization ${name} of ${node}`,
-      change: root => withNodeUtilization(root, node ?? '', { name, value, inUsualSet: true }),
+      change: root => withNodeUtilization(root, node ?? '', { name, value, asTool: true }),
     })
   else await cluster.setPermanent({ section, node, set, id, name, value })
   if (value !== null || !found[0] || 'quiet' in flags) return ''

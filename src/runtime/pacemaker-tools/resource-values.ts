@@ -105,9 +105,7 @@ async function setOwnValue(resource: string, kind: ValueSet, { name, value }: Pa
   const { edit, author } = target.cluster()
   await edit({
     summary,
-    change: asChange(root =>
-      asWrittenBy(author, root, withValue(root, resource, kind, { name, value, inUsualSet: true })),
-    ),
+    change: asChange(root => asWrittenBy(author, root, withValue(root, resource, kind, { name, value, asTool: true }))),
   })
   const after = stored()
   if (!after) return before ? `Deleted '${resource}' option: id=${before.id} name=${name}\n` : ''

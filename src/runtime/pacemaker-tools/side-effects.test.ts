@@ -5,7 +5,7 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { keepingStandby } from '../../policy/edits/standby.ts'
 import { withValue } from '../../policy/edits/values.ts'
 import type { ToolName } from '../protocol/tool-requests.ts'
-import { parsed } from '../resources/cib/changes.ts'
+import { parsed, rolledBack } from '../resources/cib/changes.ts'
 import { runTool } from './run-tool.ts'
 import type { Target } from './tool.ts'
 import { select } from './xpath.ts'
@@ -61,6 +61,7 @@ test.each([
 ])('a replacement of the configuration leaves the standby of a ticket as it is: %#', async (now, saved, tickets) => {
   const { root } = await call(cibOf(now), 'cibadmin', '-R', '-o', 'configuration', '-X', cibOf(saved))
   expect(ticketsOnStandby(root)).toEqual(tickets)
+  expect(ticketsOnStandby(rolledBack(parsed(cibOf(now)) as Element, parsed(cibOf(saved)) as Element))).toEqual(tickets)
   expect(ticketsOnStandby(keepingStandby(parsed(cibOf(now)) as Element, parsed(cibOf(saved)) as Element))).toEqual(
     tickets,
   )

@@ -60,6 +60,8 @@ test.each([
   ['crm_resource --locate -r c:1', 105, ''],
   ['crm_resource -C --resource=', 105, ''],
   ['crm_resource -R -r :1', 105, ''],
+  ['crm_resource -U --expired --resource=', 105, ''],
+  ['crm_resource -C --node=', 105, ''],
 ])('with CIB_file, %s exits with %i', async (line, code, stdout) => {
   expect(await run(line)).toMatchObject({ code, stdout })
 })

@@ -4,6 +4,7 @@ import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { authorOf, keepingLabels } from '../../../policy/edits/authorship.ts'
 import { exposedCopies } from '../../../policy/edits/kept-bans.ts'
 import { isDrbdBan } from '../../../policy/edits/running-state.ts'
+import { keepingTicketStandby } from '../../../policy/edits/standby.ts'
 import { idOf } from '../../../policy/edits/tree.ts'
 import { withPair } from '../../../policy/edits/values.ts'
 
@@ -83,7 +84,7 @@ export function rolledBack(current: Element, old: Element): Element {
         .reduce((cib, pair) => withWritten(cib, idOf(set), pair), root),
     withProperties,
   )
-  const withValues = keepingLabels(current, withAgentsValues)
+  const withValues = keepingTicketStandby(current, keepingLabels(current, withAgentsValues))
   const [oldBans, bans] = [drbdBansIn(old), drbdBansIn(current).filter(one => hasResourceOf(old, one))]
   if (oldBans.length + bans.length === 0) return withValues
   return updating(withValues, ['configuration', 'constraints'], found => ({

@@ -88,7 +88,7 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
 function setPair({ edit }: Editor, pair: SectionPair & { readonly author?: string | undefined }): Promise<EditResult> {
   const { section, node, name, value, author } = pair
   const changed = (root: Element): Element => {
-    const made = withOverridesRecorded(root, withPair(root, { ...pair, inUsualSet: true }))
+    const made = withOverridesRecorded(root, withPair(root, { ...pair, asTool: true }))
     return author ? asWrittenBy(author as Author, root, made) : made
   }
   return edit({
