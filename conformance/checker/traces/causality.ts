@@ -16,6 +16,10 @@ export type Mode = 'first' | 'aligning' | 'aligned'
 
 /** How long such a receipt waits for its send, in milliseconds. */
 const patience: Readonly<Record<Mode, number>> = { first: 5, aligning: 1e12, aligned: 1 }
+/** An offset is one number for a whole stretch. Clocks drift, so a running sender may still be this far behind in an aligned pass. */
+const driftMs = 2000
+/** Nodes that wait for each other take turns at giving up, whatever their clocks say. This exceeds any offset between those. */
+const turnMs = 1e10
 
 export interface CausalityOptions {
   readonly mode: Mode
@@ -43,6 +47,8 @@ export class Causality {
   #unverifiedAt = -Infinity
   /** The latest period in which each node took steps without a long break. A node that was paused still has old messages to read. */
   readonly #steady = new Map<NodeId, { since: number; last: number }>()
+  /** How many receipts in a row each node has taken without a recorded send, from a sender that was running. */
+  readonly #misses = new Map<NodeId, number>()
 
   constructor(options: CausalityOptions) {
     this.#options = options
@@ -54,9 +60,13 @@ export class Causality {
     const link = this.#links.get(from)?.get(receiver.header.node)
     if (link?.canArrive(hash)) return 0
     const sender = stretches.get(from)
-    if (mode === 'aligning' && (!sender || sender.phase === 'ended')) return 0
-    if (!sender || isExcused || mode === 'aligning' || sender.release !== receiver.release) return patience[mode]
+    if (mode === 'aligning') {
+      const misses = this.#misses.get(receiver.header.node) ?? 0
+      return !sender || sender.phase === 'ended' ? 0 : patience.aligning + misses * turnMs
+    }
+    if (!sender || isExcused || sender.release !== receiver.release) return patience[mode]
     if (this.#isRecordedAt(sender, link, time + receiver.offset)) return Infinity
+    if (mode === 'aligned' && sender.phase === 'running') return driftMs
     if (
       mode !== 'first' ||
       this.#options.mixed ||
@@ -94,6 +104,7 @@ export class Causality {
       this.isInDoubt = true
       this.#unverifiedAt = receiver.time + receiver.offset
       this.#heardAt.set(from, this.#unverifiedAt)
+      if (sender?.phase === 'running') this.#misses.set(node, (this.#misses.get(node) ?? 0) + 1)
       // A clock may be so far ahead that the first start of its node seems to follow all that the others have heard of it.
       const isFirstStart = sender?.phase === 'pending' && !sender.previous && isNextStart(sender)
       if (
@@ -104,6 +115,7 @@ export class Causality {
         this.unmatched++
       return false
     }
+    if (from !== node) this.#misses.delete(node)
     const isWhole = sender.phase === 'running' && (this.#hasWholePast(sender) || link.isEstablished)
     const rounded = inWholeSeconds(receiver.node, message)
     const sent = link.receive(rounded ? hashOf(rounded) : hash, receiver.time + receiver.offset, receiver.time, isWhole)

@@ -21,7 +21,8 @@ export async function correctRuns(): Promise<SuiteResult> {
   const failures: { name: string; lines: string[] }[] = []
   const counts = { correct: 0, undetermined: 0, excused: 0, excusedRejected: 0 }
   for (const seed of seeds) {
-    const line = await withRecordedRun(drawTrial({ spec }, seed), async ({ run, machines, check }) => {
+    const line = await withRecordedRun(drawTrial({ spec }, seed), async recorded => {
+      const { run, machines, check } = recorded
       if (run.violation) return `violates ${run.violation.property}`
       const whole = await check()
       // The faults have exceeded the assumptions, and a resource was really active at two sites.
@@ -30,6 +31,8 @@ export async function correctRuns(): Promise<SuiteResult> {
         counts.excusedRejected += Number(rejectionIn(whole) !== undefined)
         return `was active at two sites: ${rejectionIn(whole) ?? doubtIn(whole) ?? 'accepted'}`
       }
+      if (recorded.hasStartedInIsolation && /RecordedActivity/.test(rejectionIn(whole) ?? ''))
+        return 'was active twice, on an isolated machine'
       const without = random(seed).pick(machines)
       const partial = await check([without])
       const lines = [rejectionIn(whole), rejectionIn(partial)?.concat(` (without ${without})`)].filter(

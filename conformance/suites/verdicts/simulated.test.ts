@@ -86,7 +86,21 @@ test('a second start is named as not checked if the fencing may lie in a gap of 
   expect(verdict.notes.join('\n')).toContain('whether address had ended on node 2 before it started elsewhere')
 })
 
+test('two nodes that have isolated each other and both start a resource are rejected', async () => {
+  await recorded('mutual-isolation', async ({ hasStartedInIsolation, check }) => {
+    expect(hasStartedInIsolation).toBe(true)
+    expect(rejectionIn(await check())).toMatch(/^node.*once does not hold/)
+  })
+})
+
+test('a handover between restarted members whose clocks drift is accepted', async () => {
+  const verdicts = await recorded('drifting-sites', ({ check }) => check())
+  expect(verdicts.find(one => one.recording === 'ticket.shop').judgement).toBe('accepted')
+})
+
 test.each([
+  ['a satellite whose clock drifts while its parent restarts', 'drifting-satellite', []],
+  ['a boot with a clock that is ahead, while the other node loses its last steps', 'boot-ahead', []],
   ['a halt that the spec demands', 'demanded-halt', []],
   ['a node that a fabric device isolates', 'fabric-isolation', []],
   ['a lost state folder whose next start fails', 'lost-folder', []],
