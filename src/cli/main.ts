@@ -1,5 +1,7 @@
 #!/usr/bin/env node
 
-// Starting up is most of the time of a small check, so the build bundles that verb (`bundle/build.ts`).
-if (process.argv[2] === 'check') await (await import('./only-check.ts')).run(process.argv)
+// Starting up is most of the time of these verbs, so the build bundles them (`bundle/build.ts`).
+const quickVerbs = ['check', 'status', 'quorum', 'resource', 'property', 'maintenance', 'fence']
+
+if (quickVerbs.includes(process.argv[2] ?? '')) await (await import('./quick-verbs.ts')).run(process.argv)
 else await (await import('./all-verbs.ts')).run(process.argv)

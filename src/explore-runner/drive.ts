@@ -108,7 +108,7 @@ export function memoryLimit(maxMemory: number | undefined): number {
 /** A search that has grown by less than this is limited only by its own estimate, so that a small limit still lets it start. */
 const leastGrowth = 32 * 2 ** 20
 /** Milliseconds between two readings of the resident memory. */
-const readingPause = 5
+const readingPause = 25
 
 /** Returns `Limits.full` for a limit on the resident memory of the whole process, and for the limits of the system. */
 export function memoryGuard(

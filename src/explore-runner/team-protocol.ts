@@ -13,4 +13,4 @@ export interface Assignment {
   readonly worker: number
 }
 /** The kernel functions that a team can run. */
-export const names = ['expand', 'insert', 'append', 'rebuild', 'check'] as const
+export const names = ['expand', 'distribute', 'insert', 'append', 'rebuild', 'check'] as const

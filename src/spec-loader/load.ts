@@ -79,9 +79,10 @@ export async function loadUsed(folder: string, ...from: readonly Source[]): Prom
 
 async function loadClosure(folder: string, all: readonly Source[], roots: readonly Source[]): Promise<Specs> {
   const specs = await loadSources(withLibrary(closure(all, roots), folder))
-  const leftOut = all.filter(one => !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text))
+  const isLeftOut = (one: Source): boolean =>
+    !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text)
   const isDoubtful = (warning: Diagnostic) =>
-    all.some(one => one.file === warning.file) && leftOut.some(one => mayRefute(one, warning))
+    all.some(one => one.file === warning.file) && all.some(one => isLeftOut(one) && mayRefute(one, warning))
   return { ...specs, diagnostics: specs.diagnostics.filter(one => !isDoubtful(one)) }
 }
 

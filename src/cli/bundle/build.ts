@@ -1,26 +1,28 @@
 /*
- * A step of the build. It joins the modules of `muster check` into one script, runs some small checks, and keeps the bytecode that V8
- * compiled for them. It then redirects the compiled `only-check.js` to the bundle. The compiler overwrites that file, so a stale
+ * A step of the build. It joins the modules of `quick-verbs.ts` into a few scripts, runs some small commands, and keeps the bytecode that
+ * V8 compiled for them. It then redirects the compiled `quick-verbs.js` to the bundle. The compiler overwrites that file, so a stale
  * bundle never runs. It also bundles the script of the timeline.
  */
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { isBuiltin } from 'node:module'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import v8 from 'node:v8'
 import { type Plugin, rolldown } from 'rolldown'
 import { pageScriptFile } from '../../explore-runner/reports.ts'
 import { packageRoot } from '../../spec-loader/project.ts'
-import { bundleFile, cacheFile, loadBundle } from './load.ts'
+import { chunkFolder, firstChunk, loadBundle } from './load.ts'
 
-const entry = path.join(import.meta.dirname, '..', 'only-check.js')
+const entry = path.join(import.meta.dirname, '..', 'quick-verbs.js')
 const examples = path.join(packageRoot(), 'conformance', 'examples')
 const training: readonly (readonly string[])[] = [
-  [path.join(examples, 'three-nodes.conf')],
-  [path.join(examples, 'algorithms', 'alternating-bit.mu')],
-  [path.join(examples, 'algorithms', 'filter-lock.mu'), '--max-states', '20000'],
-  [path.join(examples, 'algorithms', 'sliding-window.mu'), '--max-states', '2000'],
-  [path.join(examples, 'algorithms', 'chandra-toueg.mu'), '--max-states', '2000'],
+  ['check', path.join(examples, 'three-nodes.conf')],
+  ['check', path.join(examples, 'algorithms', 'alternating-bit.mu')],
+  ['check', path.join(examples, 'algorithms', 'filter-lock.mu'), '--max-states', '20000'],
+  ['check', path.join(examples, 'algorithms', 'sliding-window.mu'), '--max-states', '2000'],
+  ['check', path.join(examples, 'algorithms', 'chandra-toueg.mu'), '--max-states', '2000'],
+  // No node answers in this folder.
+  ['resource', 'status', '--state', examples],
+  ['property', 'set', 'stonith-enabled=true', '--state', examples],
 ]
 
 /** Modules find their files and workers through `import.meta`, which must stay that of the module. */
@@ -36,16 +38,6 @@ const keepPlaces: Plugin = {
   },
 }
 
-/** The bundler would load every external module at the start. A wrapper is loaded when its importer is. */
-const lazyExternals: Plugin = {
-  name: 'externals',
-  resolveId(id, _importer, { kind }) {
-    if (!isBuiltin(id) && id !== 'koffi') return undefined
-    return kind === 'require-call' ? { id, external: true } : `\0lazy:${id}`
-  },
-  load: id => (id.startsWith('\0lazy:') ? `module.exports = require('${id.slice('\0lazy:'.length)}')` : undefined),
-}
-
 function licencesOf(modules: readonly string[]): string {
   const packages = new Set(modules.flatMap(one => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(one) ?? []))
   const texts = [...packages].sort().map(folder => {
@@ -56,19 +48,26 @@ function licencesOf(modules: readonly string[]): string {
   return `/*\n${texts.join('\n').replaceAll('*/', '* /')}*/\n`
 }
 
-async function bundled(): Promise<string> {
-  const bundle = await rolldown({ input: entry, platform: 'node', plugins: [keepPlaces, lazyExternals] })
+/** Writes a chunk for each group of modules that commands load together. */
+async function writeChunks(): Promise<void> {
+  const bundle = await rolldown({ input: entry, platform: 'node', plugins: [keepPlaces], external: ['koffi'] })
   const { output } = await bundle.generate({
     format: 'cjs',
     strict: true,
-    codeSplitting: false,
     dynamicImportInCjs: false,
     comments: false,
+    entryFileNames: firstChunk,
+    chunkFileNames: '[name].cjs',
   })
-  const [{ code, moduleIds }] = output
-  const text = `(function (exports, require, __dirname) {${code}\n})\n${licencesOf(moduleIds)}`
-  // V8 reads and keeps a text in ASCII with half the work.
-  return text.replace(/[\u0080-\uffff]/g, one => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
+  rmSync(chunkFolder, { recursive: true, force: true })
+  mkdirSync(chunkFolder)
+  for (const chunk of output) {
+    if (chunk.type !== 'chunk') throw new Error(`the bundle needs the file ${chunk.fileName}`)
+    const text = `(function (exports, require, __dirname) {${chunk.code}\n})\n${licencesOf(chunk.moduleIds)}`
+    // V8 reads and keeps a text in ASCII with half the work.
+    const ascii = text.replace(/[\u0080-\uffff]/g, one => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
+    writeFileSync(path.join(chunkFolder, chunk.fileName), ascii)
+  }
 }
 
 /** The script of the timeline, with d3's modules. Every page carries it, and so their licences. */
@@ -78,20 +77,23 @@ async function pageScript(): Promise<string> {
   return `${output[0].code}\n${licencesOf(output[0].moduleIds)}`
 }
 
-async function trained(): Promise<Buffer> {
+async function writeCodeCaches(): Promise<void> {
   // A search changes V8's flags, and a cache fits only the flags with which it was made.
   v8.setFlagsFromString = () => {}
-  const { run, codeCache } = loadBundle(false)
-  process.stdout.write = () => true
+  const { run, scripts } = loadBundle(false)
+  const { write } = process.stderr
+  process.stdout.write = process.stderr.write = () => true
   for (const args of training) {
-    await run([process.execPath, entry, 'check', ...args])
-    if (Number(process.exitCode) > 4) throw new Error(`check ${args.join(' ')} failed in the bundle`)
+    await run([process.execPath, entry, ...args])
+    if (Number(process.exitCode) > 4) break
   }
+  process.stderr.write = write
+  if (Number(process.exitCode) > 4) throw new Error('a command has failed in the bundle')
   process.exitCode = 0
-  return codeCache()
+  for (const [file, script] of scripts) writeFileSync(`${file}.cache`, script.createCachedData())
 }
 
 writeFileSync(pageScriptFile(), await pageScript())
-writeFileSync(bundleFile, await bundled())
-writeFileSync(cacheFile, await trained())
+await writeChunks()
+await writeCodeCaches()
 writeFileSync(entry, "import { loadBundle } from './bundle/load.js'\nexport const { run } = loadBundle()\n")

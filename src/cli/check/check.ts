@@ -1,4 +1,5 @@
 import { shellWord } from '../../core/shell.ts'
+import { compileLate } from '../../explore-runner/compile-late.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
 import { onRanks } from '../../explore-runner/mpi/on-ranks.ts'
 import { isArchive, isFolder } from '../../formats/input/archive.ts'
@@ -14,8 +15,14 @@ import {
 import { isSbd } from '../../formats/sbd.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
-import { checkModels } from './models.ts'
 import type { CheckOptions } from './options.ts'
+
+/** Tunes V8 only once the module and the parser are loaded, because the code caches of the bundle fit only the default flags. */
+async function forSearch<T>(loading: Promise<T>): Promise<T> {
+  const [module] = await Promise.all([loading, import('../../lang/parse.ts')])
+  compileLate('webassembly')
+  return module
+}
 
 function proofOptions({ searchOnly }: CheckOptions): { readonly proofWork?: number } {
   return searchOnly ? { proofWork: 0 } : {}
@@ -43,7 +50,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   if (options.live || options.state !== undefined) {
     if (targets.length > 0) return refuse('--live and --state take no targets')
     leader?.alone('the check of a configuration')
-    return (await import('./cib.ts')).run(['live CIB'], { ...options, live: true })
+    return (await forSearch(import('./cib.ts'))).run(['live CIB'], { ...options, live: true })
   }
   // An argument that looks like the name of a model is taken as one, even if a folder has that name.
   const archives = targets.filter(one => isArchive(one) || (isFolder(one) && !/^[A-Z][A-Za-z\d]*$/.test(one)))
@@ -70,14 +77,14 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   if (options.matrix || options.nodes !== undefined || options.candidates) {
     if (!options.matrix || targets.length > 0)
       return refuse('--matrix takes no targets; --nodes and --candidates require --matrix')
-    return (await import('./matrix.ts')).run({ ...options, ...proofOptions(options) }, leader)
+    return (await forSearch(import('./matrix.ts'))).run({ ...options, ...proofOptions(options) }, leader)
   }
   if (confs.length + sbd.length > 0) {
     if (files.length + names.length > 0) return refuse('configuration files and models must be checked separately')
     leader?.alone('the check of a configuration')
     return checkConfigurations({ confs, sbd, of }, options)
   }
-  return checkModels({ targets, files, names }, options, leader)
+  return (await forSearch(import('./models.ts'))).checkModels({ targets, files, names }, options, leader)
 }
 
 interface Configurations {
@@ -89,17 +96,18 @@ interface Configurations {
 
 async function checkConfigurations({ confs, sbd, of }: Configurations, options: CheckOptions): Promise<number> {
   const hasBooth = of('booth').length > 0
-  if (sbd.length + of('booth', 'corosync').length === 0) return (await import('./cib.ts')).run(confs, options)
+  if (sbd.length + of('booth', 'corosync').length === 0)
+    return (await forSearch(import('./cib.ts'))).run(confs, options)
   for (const file of of('booth', 'corosync')) {
     const kind = notConfiguration(file)
     if (kind !== undefined) return refuse(`${file} is ${kind}`)
   }
   if (!hasBooth && (sbd.length > 0 || of('cib').length > 0))
-    return (await import('./cluster.ts')).run(
+    return (await forSearch(import('./cluster.ts'))).run(
       { cibs: of('cib'), confs: of('corosync'), sbd },
       { ...options, ...proofOptions(options) },
     )
   if (sbd.length > 0) return refuse("a booth.conf and sbd's settings must be checked separately")
-  if (hasBooth) return (await import('./booth.ts')).run(confs, options)
-  return (await import('./conf.ts')).run(confs, { ...options, ...proofOptions(options) })
+  if (hasBooth) return (await forSearch(import('./booth.ts'))).run(confs, options)
+  return (await forSearch(import('./conf.ts'))).run(confs, { ...options, ...proofOptions(options) })
 }

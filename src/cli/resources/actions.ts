@@ -4,7 +4,6 @@ import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { keepingStandby } from '../../policy/edits/standby.ts'
 import { idOf, lineageOf, membersOf, nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { Refusal } from '../../runtime/control/control.ts'
-import { parsed } from '../../runtime/resources/cib/changes.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { type Change, type ChangeResult, cibChange, requireQuorum, wasDisconnected } from './change.ts'
@@ -18,8 +17,9 @@ const nameIn = (live: Element, node: string): string => unameOf(nodeIn(live, nod
 export function replacing(cib: string, inFile: (line: string) => string): Change {
   return {
     make: cibChange({ do: 'resources-configure', cib }, inFile, 'checked').make,
-    propose: (node, live) => {
-      const given = parsed(cib)
+    propose: async (node, live) => {
+      // That module needs the scheduler, which would slow the start of every other command.
+      const given = (await import('../../runtime/resources/cib/changes.ts')).parsed(cib)
       if ('error' in given) throw new Refusal(given.error)
       const kept = keepingStandby(live, given)
       // Line numbers are meaningful to the operator only if the file is sent unchanged.

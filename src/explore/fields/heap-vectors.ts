@@ -126,7 +126,7 @@ export class HeapVectors {
 
   #clearBuffers(): void {
     const { size } = this.#context.team
-    for (let worker = 0; worker < size; worker++) this.#buffers.clear(this.#heap, worker, size)
+    for (let worker = 0; worker < size; worker++) this.#buffers.clear(this.#heap, worker)
   }
 
   /** Creates the regions, the kernels and the table for the layout. */

@@ -52,11 +52,11 @@ export function teamText(layout: Layout, shape: KernelShape): string {
 /** Generates `push(parent)`, which buffers the packed state at the start of the worker's scratch area. */
 export function pushText(layout: Layout, shape: KernelShape): string {
   const words = range(layout.words).map(k => `H[vector + ${k}]`)
-  return `fn push(parent) { ${openText(shape)} ${emitText(layout, words, [], shape.workers)} ${closeText} }`
+  return `fn push(parent) { ${openText(shape)} ${emitText(layout, words, [])} ${closeText} }`
 }
 
 function expandText(layout: Layout, shape: KernelShape): string {
-  const { actions, regions, workers } = shape
+  const { actions, regions } = shape
   const roots = rootsOf(shape)
   const maskWords = Math.ceil(actions / 32)
   const allEnabled = range(maskWords).map(k => `H[enabled + ${k}] = ${2 ** Math.min(32, actions - 32 * k) - 1};`)
@@ -92,7 +92,7 @@ fn expand(parent, end, guards) {
       while (p < last) {
         ${takeLeaf}
         let item = leaf + 2; let left = H[leaf + 1];
-        while (left > 0) { ${emitText(layout, successor, [], workers)} item = item + ${2 * layout.words}; left = left - 1; }
+        while (left > 0) { ${emitText(layout, successor, [])} item = item + ${2 * layout.words}; left = left - 1; }
       }
     }
     parent = parent + 1;
@@ -137,7 +137,7 @@ function basesText({ forest, scratch }: FieldRegions): string {
 function openText({ regions }: KernelShape): string {
   const own = privateOffset
   return `${basesText(regions)} let recent = H[${regions.recent} + worker];
-  let ends = me + ${own.ends}; let bn = H[me + ${own.filled}]; let skipped = H[me + ${own.skipped}];`
+  let bn = H[me + ${own.filled}]; let skipped = H[me + ${own.skipped}];`
 }
 const closeText = `H[me + ${privateOffset.filled}] = bn; H[me + ${privateOffset.skipped}] = skipped;`
 

@@ -1,5 +1,5 @@
 import type { Heap } from './heap.ts'
-import { listAt, privateSlots, slot } from './heap.ts'
+import { privateSlots, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
 import { range, recordWords } from './macros.ts'
 
@@ -44,11 +44,10 @@ export class Buffers {
     }
   }
 
-  clear({ words }: Heap, worker: number, workers: number): void {
+  clear({ words }: Heap, worker: number): void {
     const own = privateSlots(worker)
     words[own.filled] = words[own.buffer] as number
     words[own.skipped] = 0
-    for (let owner = 0; owner < workers; owner++) words[own.ends + owner] = listAt(words, worker, owner)
   }
 
   contents({ words }: Heap, layout: Layout, workers: number): Buffered {
@@ -68,30 +67,38 @@ export class Buffers {
    * preserved, so a round does not depend on their size.
    */
   enlarge(heap: Heap, layout: Layout, workers: number, known: number): void {
-    const contents = range(workers).map(worker => contentsOf(heap.words, worker, workers))
+    const contents = range(workers).map(worker => recordsOf(heap, worker).slice())
     if (known <= this.maxSuccessors) this.records *= 2
     this.make(heap, layout, workers, known)
     const { words } = heap
-    for (const [worker, { at, records, lists }] of contents.entries()) {
+    for (const [worker, records] of contents.entries()) {
       const own = privateSlots(worker)
-      const offset = (words[own.buffer] as number) - at
-      words.set(records, at + offset)
-      for (const pointer of [own.filled, own.first + 1]) words[pointer] = (words[pointer] as number) + offset
-      for (const [owner, list] of lists.entries()) {
-        const first = listAt(words, worker, owner)
-        words.set(
-          list.map(record => record + offset),
-          first,
-        )
-        words[own.ends + owner] = first + list.length
-      }
+      words.set(records, words[own.buffer])
+      words[own.filled] = (words[own.buffer] as number) + records.length
     }
   }
 }
 
-function contentsOf(words: Int32Array, worker: number, workers: number) {
+/** Returns a view of the contents of a worker's buffer. */
+export function recordsOf({ words }: Heap, worker: number): Int32Array {
   const own = privateSlots(worker)
-  const at = words[own.buffer] as number
-  const listOf = (owner: number) => words.slice(listAt(words, worker, owner), words[own.ends + owner])
-  return { at, records: words.slice(at, words[own.filled]), lists: workers > 1 ? range(workers).map(listOf) : [] }
+  return words.subarray(words[own.buffer], words[own.filled])
+}
+
+/** Sorts records by their parents, in place. Those before the word `middle` are sorted already, and so are the others. */
+export function mergeByParent(records: Int32Array, middle: number, layout: Layout): void {
+  const [size, parentAt] = [recordWords(layout), layout.words + 1]
+  const later = records.slice(middle)
+  // The words from `to` on are in their final places. `earlier` and `left` are the ends of what remains of the two parts.
+  let [earlier, left, to] = [middle, later.length, records.length]
+  while (left > 0 && earlier > 0) {
+    const parent = later[left - size + parentAt] as number
+    let from = earlier
+    while (from > 0 && (records[from - size + parentAt] as number) > parent) from -= size
+    to -= earlier - from
+    if (from < earlier) records.copyWithin(to, from, earlier)
+    earlier = from
+    for (let k = 0; k < size; k++) records[--to] = later[--left] as number
+  }
+  records.set(later.subarray(0, left))
 }

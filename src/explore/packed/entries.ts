@@ -3,6 +3,7 @@ import type { Locals, Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { Interner } from '../tables/pairs.ts'
 import { crashed } from '../world/successor.ts'
+import { maxDenseWords } from './choose-layout.ts'
 import type { Codec } from './codec.ts'
 import type { Features } from './features.ts'
 import type { Heap } from './heap.ts'
@@ -46,8 +47,14 @@ export class Entries {
     return (this.#parcels[node] as Interner<readonly number[]>).at(id - 1)
   }
 
-  /** Records whether the node is up in a local state. */
-  noteUp(node: number, local: number): void {
+  /** Prepares the heap for a local state before any global state contains it: its row of steps, and whether the node is up. */
+  admit(node: number, local: number): void {
+    const inputBits = this.#regions.denseBits[node] ?? -1
+    if (this.#features.links && !this.#codec.layout.net && inputBits >= 0) {
+      const size = nextPowerOfTwo(local + 1) << inputBits
+      if (size > maxDenseWords) throw new Overflow(`steps of node ${node}`)
+      this.#heap.reserve(this.#regions.memo[node] as number, size)
+    }
     if (!(this.#parts.locals[node] as Locals).states.at(local).up) return
     const { words } = this.#heap
     words[(words[this.#regions.up[node] as number] as number) + local] = 1
@@ -99,7 +106,7 @@ export class Entries {
     const tail = at + entryHead + this.#fieldWords.length
     if (net) for (const [x, k] of this.#netWords.entries()) heap[tail + x] = all[k] as number
     else for (const [to, parcel] of parcels.entries()) heap[tail + to] = parcel
-    this.noteUp(node, next)
+    this.admit(node, next)
     return entry
   }
 
@@ -117,5 +124,5 @@ export class Entries {
 }
 
 export function nextPowerOfTwo(words: number): number {
-  return 2 ** Math.ceil(Math.log2(words))
+  return words <= 1 ? 1 : 2 * (1 << (31 - Math.clz32(words - 1)))
 }

@@ -2,17 +2,27 @@ import { budgetIndex } from '../state/parts.ts'
 import type { Features } from './features.ts'
 import { privateOffset, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
-import { fieldText, flag, meText, missing, netWords, noEntry, noteFnText, range } from './macros.ts'
+import {
+  fieldText,
+  flag,
+  meText,
+  missing,
+  netWords,
+  noEntry,
+  noteFnText,
+  range,
+  recentAtText,
+  recordWords,
+} from './macros.ts'
 import type { Regions } from './regions.ts'
 import { rowOf } from './sleep.ts'
 import { SleepText } from './sleep-text.ts'
 import { type Effect, StepText } from './step-text.ts'
 
 /**
- * Generates `expand(parent, end)`, which writes the successors of the states `parent` to `end` to the worker's buffer. It returns the
- * state at which it stopped, which is before `end` only if the buffer is full. An enabled action costs one cache lookup, a few integer
- * operations and a hash. A cache miss is recorded with `missing`; the successors are then incomplete, and the caller fills the cache
- * and expands the states again.
+ * Generates `expand(next, end)`, which writes the successors of the states in that range of `Regions.todo` to the worker's buffer. It
+ * returns the position at which it stopped, which is before `end` only if the buffer is full. An enabled action costs one cache lookup,
+ * a few integer operations and a hash. A cache miss is recorded with `missing`, and postpones its state to the next pass.
  */
 export function expandText(layout: Layout, features: Features, regions: Regions): string {
   return new ExpandText(layout, features, regions).text()
@@ -45,12 +55,14 @@ class ExpandText {
     return `
 ${noteFnText('missing', own.missing, this.#regions.missing[0] as number)}
 ${noteFnText('note', own.events, this.#regions.events[0] as number)}
-fn expand(parent, end) {
+fn expand(next, end) {
   ${meText}
-  ${this.#regions.rows.length > 1 ? `let ends = me + ${own.ends};` : ''} let bn = H[me + ${own.filled}]; let stop = H[me + ${own.stop}]; let skipped = H[me + ${own.skipped}]; let complete = zero(H[me + ${own.missing}]);
+  let bn = H[me + ${own.filled}]; let stop = H[me + ${own.stop}]; let skipped = H[me + ${own.skipped}];
   ${this.#bases()}
-  while (parent < end && bn < stop) {
-    let start = bn; let skippedBefore = skipped; let eventsBefore = H[me + ${own.events}];
+  while (next < end && bn < stop) {
+    let parent = H[H[${this.#regions.todo}] + next];
+    let start = bn; let skippedBefore = skipped;
+    let eventsBefore = H[me + ${own.events}]; let missesBefore = H[me + ${own.missing}];
     let from = H[${slot.log}] + parent * ${words + 1};
     if (H[from + ${words}] >= 0) {
       ${range(words)
@@ -66,17 +78,23 @@ fn expand(parent, end) {
       ${links ? (this.#layout.net ? this.#messages() : this.#inboxes()) : ''}
       ${this.#allSpontaneous()}
       ${this.#features.splits || this.#features.pauses ? this.#network() : ''}
-      if (complete != 0 && H[me + ${own.missing}] != 0) {
-        complete = 0;
-        let first = me + ${own.first};
-        H[first] = parent; H[first + 1] = start; H[first + 2] = skippedBefore; H[first + 3] = eventsBefore;
-      }
+      if (H[me + ${own.missing}] != missesBefore) { ${this.#postpone()} }
     }
-    parent = parent + 1;
+    next = next + 1;
   }
   H[me + ${own.filled}] = bn; H[me + ${own.skipped}] = skipped;
-  return parent;
+  return next;
 }`
+  }
+
+  /** Takes back all that the current state has produced, which may be wrong after a miss, and lists the state for the next pass. */
+  #postpone(): string {
+    const [layout, own] = [this.#layout, privateOffset]
+    return `
+      while (bn > start) { bn = bn - ${recordWords(layout)}; H[${recentAtText(layout, `H[bn + ${layout.words}]`)}] = 0; }
+      skipped = skippedBefore; H[me + ${own.events}] = eventsBefore;
+      let place = H[me + ${own.postponed}];
+      H[H[${this.#regions.todo}] + place] = parent; H[me + ${own.postponed}] = place + 1;`
   }
 
   #bases(): string {

@@ -42,8 +42,8 @@ interface PrivateSlots {
   /** The numbers of cache misses and of events to report that the worker has recorded. */
   readonly missing: number
   readonly events: number
-  /** Four words: the first state with a cache miss, and the values of `filled`, `skipped` and `events` before that state. */
-  readonly first: number
+  /** The end of the states with a cache miss in `Regions.todo`, which the next pass expands again. */
+  readonly postponed: number
   /** The start of the worker's successor lists (`slot.listed` words per owner), and the end of each owner's list. */
   readonly lists: number
   readonly ends: number
@@ -55,7 +55,7 @@ interface PrivateSlots {
 /** The offsets of the slots within a worker's block. */
 // biome-ignore format: a table of constants
 export const privateOffset: PrivateSlots = {
-  buffer: 0, filled: 1, stop: 2, skipped: 3, sink: 4, missing: 5, events: 6, first: 7,
+  buffer: 0, filled: 1, stop: 2, skipped: 3, sink: 4, missing: 5, events: 6, postponed: 7,
   marks: 11, lists: 15, ends: 16, added: 24,
 }
 

@@ -60,29 +60,29 @@ export function recentWords(layout: Layout): number {
   return 2 ** Math.ceil(Math.log2(layout.words))
 }
 
+/** Generates the address at which that cache holds a state with this hash. */
+export function recentAtText(layout: Layout, hash: string): string {
+  return `recent + (${hash} & ${recentStates - 1}) * ${recentWords(layout)}`
+}
+
 /** Generates the owner of a hash. The hash is mixed again, since using its bits directly would leave some buckets empty. */
 export function ownerText(hash: string, owners: number): string {
   return `((${hash} * 0x2C1B3C6D >>> 16) * ${owners} >>> 16)`
 }
 
-/**
- * Generates branch-free code that appends a successor to the buffer unless it was recently seen. If the table has several owners, the
- * successor is also added to its owner's list. `words` and `asleep` are kernel expressions.
- */
-export function emitText(layout: Layout, words: readonly string[], asleep: readonly string[], owners: number): string {
+/** Generates branch-free code that appends a successor to the buffer unless it was recently seen. `words` and `asleep` are kernel expressions. */
+export function emitText(layout: Layout, words: readonly string[], asleep: readonly string[]): string {
   const w = layout.words
   const all = range(w)
-  const list = `let o = ends + ${ownerText('h', owners)}; let q = H[o]; H[q] = bn; H[o] = q + 1 - same;`
   return `{
     ${all.map(k => `let v${k} = ${words[k]};`).join(' ')}
     ${hashText(k => `v${k}`, w)}
     ${all.map(k => `H[bn + ${k}] = v${k};`).join(' ')}
     H[bn + ${w}] = h; H[bn + ${w + 1}] = parent;
     ${asleep.map((set, i) => `H[bn + ${w + 2 + i}] = ${set};`).join(' ')}
-    let c = recent + (h & ${recentStates - 1}) * ${recentWords(layout)};
+    let c = ${recentAtText(layout, 'h')};
     let same = zero(${all.map(k => `(H[c + ${k}] ^ v${k})`).join(' | ')});
     ${all.map(k => `H[c + ${k}] = v${k};`).join(' ')}
-    ${owners > 1 ? list : ''}
     bn = bn + ${recordWords(layout)} - same * ${recordWords(layout)}; skipped = skipped + same;
   }`
 }
@@ -126,7 +126,7 @@ export const missing = {
   delivery: 1, own: 2, item: 3, spend: 4, shape: 5, changes: 6, choices: 7, added: 8, monitorSteps: 9, paused: 10,
 } as const
 /** The maximum number of notes of one kind per worker. Further misses recur after the recorded ones are filled. */
-export const maxNotes = 2048
+export const maxNotes = 4096
 export const noteWords = 4
 
 /**

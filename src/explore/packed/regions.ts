@@ -18,6 +18,8 @@ export interface Regions {
   readonly recent: readonly number[]
   readonly missing: readonly number[]
   readonly events: readonly number[]
+  /** The states of the round that are still to be expanded. Each worker has a section. */
+  readonly todo: number
   /** The entries and the lists. Offset 0 is unused in both. */
   readonly entries: number
   readonly lists: number
@@ -78,6 +80,7 @@ export function regionsOf(parts: Parts, heap: Heap, denseBits: readonly number[]
     recent: perWorker('recent'),
     missing: perWorker('missing'),
     events: perWorker('events'),
+    todo: one('todo'),
     entries: one('entries'),
     lists: one('lists'),
     spend: one('spend'),

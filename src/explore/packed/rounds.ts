@@ -1,11 +1,12 @@
 import type { Outcome } from '../state/locals.ts'
 import type { Space } from '../world/space.ts'
-import type { Buffered, Buffers } from './buffers.ts'
+import { type Buffered, type Buffers, mergeByParent, recordsOf } from './buffers.ts'
 import { denseBits } from './choose-layout.ts'
 import type { Codec } from './codec.ts'
+import { nextPowerOfTwo } from './entries.ts'
 import { expandText } from './expand-text.ts'
 import { featuresOf } from './features.ts'
-import { type Heap, listAt, privateSlots } from './heap.ts'
+import { type Heap, privateSlots } from './heap.ts'
 import { findText, maxNotes, noteWords, range, recentStates, recentWords } from './macros.ts'
 import { type Regions, regionsOf } from './regions.ts'
 import { StepCache } from './step-cache.ts'
@@ -21,18 +22,27 @@ export interface SearchListener {
   readonly mismatched: (property: number, index: number) => void
 }
 
-/**
- * The bounds on the number of states in a round. Cache misses are filled after a pass over the round, in state order, so ids are the
- * same for any number of workers or ranks. The round then restarts at its first miss, so rounds stay short while misses are frequent.
- */
+/** The bounds on the number of states in a round. */
 export const round = { least: 1024, most: 16384 } as const
 
-/** Returns the size of the round that follows one of this size. */
-export function nextRound(size: number, missed: boolean): number {
-  return missed ? Math.max(round.least, size / 4) : Math.min(round.most, size * 2)
+/** Returns the size of the round that follows one of this size. It shrinks if a pass had more misses than could be noted. */
+export function nextRound(size: number, wasCrowded: boolean): number {
+  return wasCrowded ? Math.max(round.least, size / 2) : Math.min(round.most, size * 2)
 }
 
-/** Expands rounds of states in one layout on a team, and fills the misses of the step cache. */
+/** A worker's section of `Regions.todo`. */
+interface Share {
+  readonly from: number
+  /** The end of the states of this pass, and the next of them to expand. */
+  to: number
+  next: number
+}
+
+/**
+ * Expands rounds of states in one layout on a team. A round takes several passes. Each one postpones the states for which the step
+ * cache lacks something, and the calling thread then fills these misses in the order of the states. So ids are the same for any number
+ * of workers or ranks. In the end the successors are buffered in the order of their parents, as if nothing had been missing.
+ */
 export class Rounds {
   /** The kernel text that the team must load. */
   readonly text: string
@@ -44,8 +54,7 @@ export class Rounds {
   readonly #steps: StepCache
   readonly #buffers: Buffers
   readonly #listener: SearchListener
-  /** Per worker, its range of the round and the next state to expand. */
-  #ranges: { readonly from: number; readonly to: number; next: number }[] = []
+  #shares: Share[] = []
 
   constructor(team: Team, space: Space, codec: Codec, heap: Heap, buffers: Buffers, listener: SearchListener) {
     const features = featuresOf(space.model)
@@ -62,56 +71,79 @@ export class Rounds {
   }
 
   /** Writes the successors of the states `from` to `to` to the buffers, in order, starting with the first worker's. */
-  run(from: number, to: number): Buffered & { readonly missed: boolean } {
-    this.begin(from, to)
-    let missed = false
-    for (let notes = this.expand(); notes.length > 0; notes = this.expand()) {
-      missed = true
-      this.fill(notes)
-      this.rewind(false)
+  run(from: number, to: number): Buffered & { readonly wasCrowded: boolean } {
+    const mostMisses = this.#passes(from, to)
+    if (mostMisses > 0 && this.events().length > 0) {
+      // The passes have noted their events out of order. The cache is complete now, so one more pass notes them in order.
+      this.forgetRecent()
+      this.#passes(from, to)
     }
     const { ends, stored, generated } = this.result()
-    return { ends, stored, generated: generated + this.report(this.events(), 0), missed }
+    return { ends, stored, generated: generated + this.report(this.events(), 0), wasCrowded: mostMisses === maxNotes }
   }
 
+  /** Returns the largest number of misses that were filled after one pass. */
+  #passes(from: number, to: number): number {
+    let mostMisses = 0
+    this.begin(from, to)
+    for (let notes = this.expand(); notes.length > 0; notes = this.expand()) {
+      mostMisses = Math.max(mostMisses, notes.length / noteWords)
+      this.fill(notes)
+    }
+    return mostMisses
+  }
+
+  /** Empties the buffers, and divides the states of a round among the workers. */
   begin(from: number, to: number): void {
-    const { size } = this.#team
-    const share = Math.ceil((to - from) / size)
-    const at = (i: number) => Math.min(to, from + i * share)
-    this.#ranges = range(size).map(i => ({ from: at(i), to: at(i + 1), next: at(i) }))
-    for (let i = 0; i < size; i++) this.#reset(i)
-  }
-
-  /** Expands the rest of the round, and returns the first notes of cache misses. */
-  expand(): Int32Array {
-    for (let full = false; ; full = true) {
-      const work = this.#ranges.reduce((sum, one) => sum + one.to - one.next, 0)
-      if (work === 0) return this.#steps.localize(this.#notes('missing'))
-      if (full || this.#steps.maxSuccessors > this.#buffers.maxSuccessors)
-        this.#buffers.enlarge(this.#heap, this.#codec.layout, this.#team.size, this.#steps.maxSuccessors)
-      const left = this.#ranges.map(one => [one.next, one.to])
-      const reached = this.#team.run('expand', left, work)
-      for (const [i, part] of this.#ranges.entries()) part.next = reached[i] as number
+    const [{ size }, count] = [this.#team, to - from]
+    this.#heap.reserve(this.#regions.todo, nextPowerOfTwo(Math.max(round.most, count)))
+    const { words } = this.#heap
+    const todo = words[this.#regions.todo] as number
+    for (let i = 0; i < count; i++) words[todo + i] = from + i
+    const at = (worker: number): number => Math.min(count, worker * Math.ceil(count / size))
+    this.#shares = range(size).map(worker => ({ from: at(worker), to: at(worker + 1), next: at(worker) }))
+    for (const worker of range(size)) {
+      words[privateSlots(worker).events] = 0
+      this.#buffers.clear(this.#heap, worker)
     }
   }
 
+  /** Makes a pass over the states that are left of the round, and returns the first notes of cache misses. */
+  expand(): Int32Array {
+    const [heap, shares] = [this.#heap, this.#shares]
+    const buffered = shares.map((_, worker) => recordsOf(heap, worker).length)
+    for (const [worker, { from }] of shares.entries()) {
+      heap.words[privateSlots(worker).missing] = 0
+      heap.words[privateSlots(worker).postponed] = from
+    }
+    this.#runKernels()
+    for (const [worker, share] of shares.entries()) {
+      if (buffered[worker]) mergeByParent(recordsOf(heap, worker), buffered[worker], this.#codec.layout)
+      share.next = share.from
+      share.to = heap.words[privateSlots(worker).postponed] as number
+    }
+    return this.#steps.localize(this.#notes('missing'))
+  }
+
+  /** A kernel stops when its buffer is full, and continues once that has grown. */
+  #runKernels(): void {
+    for (let isFull = false; ; isFull = true) {
+      const work = this.#shares.reduce((sum, one) => sum + one.to - one.next, 0)
+      if (work === 0) return
+      if (isFull || this.#steps.maxSuccessors > this.#buffers.maxSuccessors)
+        this.#buffers.enlarge(this.#heap, this.#codec.layout, this.#team.size, this.#steps.maxSuccessors)
+      const left = this.#shares.map(one => [one.next, one.to])
+      const reached = this.#team.run('expand', left, work)
+      for (const [worker, share] of this.#shares.entries()) share.next = reached[worker] as number
+    }
+  }
+
+  /** Fills misses, and prepares the next pass. */
   fill(notes: Int32Array): void {
     for (let n = 0; n < notes.length; n += noteWords)
       this.#steps.fill(notes[n] as number, notes[n + 1] as number, notes[n + 2] as number, notes[n + 3] as number)
-  }
-
-  /** Discards all work from the first state with a miss onwards. `earlier` means that this state precedes the team's range. */
-  rewind(earlier: boolean): void {
-    let afterMiss = earlier
-    for (const [i, part] of this.#ranges.entries())
-      if (afterMiss) {
-        this.#reset(i)
-        part.next = part.from
-      } else if (this.#heap.words[privateSlots(i).missing] !== 0) {
-        part.next = this.#rewindToFirstMiss(i)
-        afterMiss = true
-      }
-    this.#clearRecent()
+    // A postponed state must not leave a successor to a later state.
+    this.forgetRecent()
   }
 
   /** The counts exclude steps without a successor, which `report` counts. */
@@ -154,39 +186,8 @@ export class Rounds {
     return notes
   }
 
-  #reset(worker: number): void {
-    const { words } = this.#heap
-    const own = privateSlots(worker)
-    words[own.missing] = 0
-    words[own.events] = 0
-    this.#buffers.clear(this.#heap, worker, this.#team.size)
-  }
-
-  /** Resets a worker to its first state with a miss, and returns that state. */
-  #rewindToFirstMiss(worker: number): number {
-    const own = privateSlots(worker)
-    const { words } = this.#heap
-    words[own.missing] = 0
-    words[own.filled] = words[own.first + 1] as number
-    words[own.skipped] = words[own.first + 2] as number
-    words[own.events] = words[own.first + 3] as number
-    for (let owner = 0; owner < this.#team.size; owner++) this.#truncateList(worker, owner)
-    return words[own.first] as number
-  }
-
-  /** Removes the successors beyond the end of a worker's buffer from its list for an owner. */
-  #truncateList(worker: number, owner: number): void {
-    const { words } = this.#heap
-    const own = privateSlots(worker)
-    const filled = words[own.filled] as number
-    const first = listAt(words, worker, owner)
-    let end = words[own.ends + owner] as number
-    while (end > first && (words[end - 1] as number) >= filled) end--
-    words[own.ends + owner] = end
-  }
-
-  /** Clears the caches of recent successors, which may hold discarded ones. */
-  #clearRecent(): void {
+  /** Clears the caches of recent successors. That is needed before any state is expanded out of order, or once more. */
+  forgetRecent(): void {
     const { words } = this.#heap
     for (const region of this.#regions.recent) {
       const at = words[region] as number

@@ -15,7 +15,7 @@ import { flag, logWords, maxNotes, missing, netWords, noEntry, noteWords, recent
 import { faultsOf } from './network-faults.ts'
 import { PairMap } from './pair-map.ts'
 import type { Regions } from './regions.ts'
-import { rowOf } from './sleep.ts'
+import { removes, rowOf } from './sleep.ts'
 
 /** The codes of the spontaneous actions that are not inputs of a node. */
 const lifecycle = { crash: -1, reboot: -2, restart: -3 } as const
@@ -124,9 +124,13 @@ export class StepCache {
     words[at] = (words[at] as number) | (1 << (bit & 31))
   }
 
-  #fillIfEmpty(region: number, at: number, fill: () => number): void {
+  #isEmpty(region: number, at: number): boolean {
     const { words } = this.#heap
-    if (words[(words[region] as number) + at] === 0) this.#set(region, at, fill())
+    return words[(words[region] as number) + at] === 0
+  }
+
+  #fillIfEmpty(region: number, at: number, fill: () => number): void {
+    if (this.#isEmpty(region, at)) this.#set(region, at, fill())
   }
 
   /** Returns the outcome of an entry that has the `stop` flag. */
@@ -164,15 +168,14 @@ export class StepCache {
       heap.reserve(regions.noOp[i] as number, locals * this.#netWords.length)
       heap.reserve(regions.up[i] as number, locals)
       heap.reserve(regions.sends[i] as number, locals * Math.max(1, this.#netWords.length))
-      const dense = this.#codec.layout.net ? this.#row : 2 ** (regions.denseBits[i] ?? -1)
-      if (this.#memo[i]) this.#memo[i]?.open()
-      else if (features.links) heap.reserve(regions.memo[i] as number, locals * dense)
+      this.#memo[i]?.open()
+      if (this.#codec.layout.net) heap.reserve(regions.memo[i] as number, locals * this.#row)
       if (features.links && !this.#codec.layout.net) {
         heap.reserve(regions.choices[i] as number, this.#capacity(regions.inboxAt + i))
         this.#added[i]?.open()
       }
       const known = this.#parts.locals[i] as Locals
-      for (let local = 0; local < Math.min(known.states.size, locals); local++) this.#entries.noteUp(i, local)
+      for (let local = 0; local < Math.min(known.states.size, locals); local++) this.#entries.admit(i, local)
     }
     this.#monitorSteps.open()
   }
@@ -184,25 +187,31 @@ export class StepCache {
 
   #delivery(local: number, node: number, code: number): void {
     const { net } = this.#codec.layout
-    const locals = this.#parts.locals[node] as Locals
     const bits = this.#regions.denseBits[node] ?? 0
-    const cell = net ? local * this.#row + code : local * 2 ** bits + code
     const hashed = this.#memo[node]
-    if (!net && !hashed && code >= 2 ** bits) throw new Overflow('inputs')
-    if (hashed?.has(local, code)) return
-    const fill = () => {
-      const outcome = locals.take(local, net ? (this.#codec.messages[code] as { input: number }).input : code)
-      if (this.#regions.unlimited[budgetIndex.lossy]) this.#countFired('lose')
-      if (outcome.waits) return noEntry.waits
-      if (outcome.idle && net) this.#markNoOp(node, local, code)
-      if (!this.#features.consumes && outcome.idle) return noEntry.noOp
-      const entry = this.#entries.step(node, local, outcome)
-      if (outcome.breach === undefined && !outcome.unhandled)
-        this.#commuting?.delivery(node, local, code, outcome.next, entry)
-      return entry
+    if (hashed) {
+      if (!hashed.has(local, code)) hashed.set(local, code, this.#deliveryEntry(local, node, code))
+      return
     }
-    if (hashed) hashed.set(local, code, fill())
-    else this.#fillIfEmpty(this.#regions.memo[node] as number, cell, fill)
+    if (!net && code >>> bits !== 0) throw new Overflow('inputs')
+    const region = this.#regions.memo[node] as number
+    const cell = (net ? local * this.#row : local << bits) + code
+    if (this.#isEmpty(region, cell)) this.#set(region, cell, this.#deliveryEntry(local, node, code))
+  }
+
+  /** `code` is the message's bit if there are message bits, and otherwise its input id. */
+  #deliveryEntry(local: number, node: number, code: number): number {
+    const { net } = this.#codec.layout
+    const input = net ? (this.#codec.messages[code] as { input: number }).input : code
+    const outcome = (this.#parts.locals[node] as Locals).take(local, input)
+    if (this.#regions.unlimited[budgetIndex.lossy]) this.#countFired('lose')
+    if (outcome.waits) return noEntry.waits
+    if (outcome.idle && net) this.#markNoOp(node, local, code)
+    if (!this.#features.consumes && outcome.idle) return noEntry.noOp
+    const entry = this.#entries.step(node, local, outcome)
+    if (outcome.breach === undefined && !outcome.unhandled)
+      this.#commuting?.delivery(node, local, code, outcome.next, entry)
+    return entry
   }
 
   /**
@@ -338,11 +347,10 @@ export class StepCache {
     const inboxes = this.#parts.inboxes[node] as Inboxes
     const locals = this.#parts.locals[node] as Locals
     const choices = inboxes.choices(inbox)
-    const triples = choices.flatMap(input => [
-      input,
-      locals.sender(input) - 1,
-      this.#features.consumes || this.#features.lossy ? this.#inbox(node, inboxes.remove(inbox, input)) : inbox,
-    ])
+    const isRemoved = removes(this.#features)
+    const triples: number[] = []
+    for (const input of choices)
+      triples.push(input, locals.sender(input) - 1, isRemoved ? this.#inbox(node, inboxes.remove(inbox, input)) : inbox)
     this.#maxCounts.choices[node] = Math.max(this.#maxCounts.choices[node] as number, choices.length)
     return this.#list(choices.length, triples)
   }
@@ -355,12 +363,9 @@ export class StepCache {
   #add(node: number, inbox: number, parcel: number): void {
     if (this.#added[node]?.has(inbox, parcel)) return
     const inboxes = this.#parts.inboxes[node] as Inboxes
-    const inputs = this.#entries.parcel(node, parcel)
-    const next = this.#inbox(
-      node,
-      inputs.reduce((now, input) => inboxes.add(now, input), inbox),
-    )
-    this.#added[node]?.set(inbox, parcel, next + 1)
+    let next = inbox
+    for (const input of this.#entries.parcel(node, parcel)) next = inboxes.add(next, input)
+    this.#added[node]?.set(inbox, parcel, this.#inbox(node, next) + 1)
   }
 
   #monitorStep(m: number, signalsId: number): void {

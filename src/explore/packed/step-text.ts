@@ -143,6 +143,6 @@ export class StepText {
   }
 
   #emit(words: readonly string[], asleep: readonly string[]): string {
-    return emitText(this.#layout, words, asleep, this.#regions.rows.length)
+    return emitText(this.#layout, words, asleep)
   }
 }

@@ -27,13 +27,17 @@ export function bucketOf(layout: Layout): { words: number; cells: number } {
  * overflows into its neighbour in the cache line, then into later lines. Buckets are prefetched to overlap cache misses.
  *
  * - With one owner, `insert(from, to)` appends the new states among the buffered successors to the log, in order.
- * - With several, `insert()` looks up the owner's successors from all buffers, in order, and sets a mark bit for each new one.
+ * - With several, `distribute()` lists the records of the worker's buffer by their owners.
+ *   `insert()` looks up the owner's successors from all buffers, in order, and sets a mark bit for each new one.
  *   `append(count, to)` then copies the marked records of the worker's own buffer to that range of the log.
  * - `rebuild(from, to)` inserts states from the log into a table that contains none of them.
  */
 export function tableText(layout: Layout, owners: number): string {
   const table = new TableText(layout, owners)
-  return [owners === 1 ? table.insert() : `${table.insertOwn()} ${table.append()}`, table.rebuild()].join('\n')
+  return [
+    owners === 1 ? table.insert() : `${table.distribute()} ${table.insertOwn()} ${table.append()}`,
+    table.rebuild(),
+  ].join('\n')
 }
 
 /** Generates `hash(at)`, which fills in the hash of a buffered state. */
@@ -94,6 +98,23 @@ fn insert(from, to) {
   return count;
 }
 ${this.#inline ? '' : this.#probe()}`
+  }
+
+  distribute(): string {
+    const own = privateOffset
+    const begin = range(this.#owners).map(o => `H[ends + ${o}] = H[me + ${own.lists}] + ${o} * H[${slot.listed}];`)
+    return `
+fn distribute() {
+  ${meText}
+  let ends = me + ${own.ends}; ${begin.join(' ')}
+  let i = H[me + ${own.buffer}]; let filled = H[me + ${own.filled}];
+  while (i < filled) {
+    let end = ends + ${ownerText(`H[i + ${this.#layout.words}]`, this.#owners)};
+    let place = H[end]; H[place] = i; H[end] = place + 1;
+    i = i + ${recordWords(this.#layout)};
+  }
+  return 0;
+}`
   }
 
   /** The buffers are contiguous, so each record has a number. An indexed table stores it until the state has its log index. */

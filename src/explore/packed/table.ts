@@ -55,17 +55,16 @@ export class Table {
   /** Stores the new states among the buffered `records`. `ends` holds the end address of each buffer's contents. */
   insert(run: Team['run'], records: number, ends: readonly number[]): void {
     const owners = range(this.#owners)
-    this.ensureCapacity(records, this.#owners === 1 ? [records] : sharesOf(this.#heap.words, this.#owners))
-    const { words } = this.#heap
     if (this.#owners === 1) {
-      run('insert', [[words[privateSlots(0).buffer] as number, ends[0] as number]], records)
+      this.ensureCapacity(records, [records])
+      run('insert', [[this.#heap.words[privateSlots(0).buffer] as number, ends[0] as number]], records)
       return
     }
-    run(
-      'insert',
-      owners.map(() => []),
-      records,
-    )
+    const noArguments = owners.map(() => [])
+    run('distribute', noArguments, records)
+    this.ensureCapacity(records, sharesOf(this.#heap.words, this.#owners))
+    run('insert', noArguments, records)
+    const { words } = this.#heap
     let to = this.#count
     const ranges = owners.map(worker => {
       const from = to

@@ -1,3 +1,4 @@
+import { maxNotes } from '../packed/macros.ts'
 import { nextRound, round } from '../packed/rounds.ts'
 
 /** Rounds that are expanded together. */
@@ -43,9 +44,10 @@ export class Batches {
     this.#rounds = Math.floor(rounds / 2)
   }
 
-  done({ to, rounds }: Batch, missed: boolean): void {
-    for (let i = 0; i < rounds; i++) this.#size = nextRound(this.#size, missed)
-    if (missed) [this.#rounds, this.#suspect] = [1, 0]
+  /** `mostMisses` is the largest number of cache misses in one pass. */
+  done({ to, rounds }: Batch, mostMisses: number): void {
+    for (let i = 0; i < rounds; i++) this.#size = nextRound(this.#size, mostMisses >= maxNotes)
+    if (mostMisses > 0) [this.#rounds, this.#suspect] = [1, 0]
     else this.#rounds = to < this.#suspect ? Math.ceil(rounds / 2) : Math.min(this.#maxRounds, 2 * this.#rounds)
   }
 }

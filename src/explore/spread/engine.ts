@@ -104,7 +104,7 @@ export class SpreadEngine {
     for (const one of opened.flatMap(part => part.segments.splice(0)).sort((a, b) => a.first - b.first))
       this.#frontier.add(one)
     yield* this.#distribute(() => joined(opened.map(part => part.next())))
-    const best = chooseLayout(this.#space.parts, true)
+    const best = chooseLayout(this.#space.parts, 'tight')
     if (JSON.stringify(best) !== JSON.stringify(this.#expander.codec.layout)) yield* this.#layOut()
   }
 
@@ -177,8 +177,9 @@ export class SpreadEngine {
   /** Writes this rank's successors to its buffer. Returns `undefined` if the batch was abandoned. */
   *#expand(batch: Batch, limit: number): Collective<Expanded | undefined> {
     const { rounds } = this.#expander
-    this.#expander.load(yield* this.#frontier.deal(this.#ranks, batch.from, batch.to))
-    for (let missed = false; ; missed = true) {
+    const count = this.#expander.load(yield* this.#frontier.deal(this.#ranks, batch.from, batch.to))
+    let [mostMisses, isInOrder] = [0, true]
+    for (rounds.begin(0, count); ; ) {
       const notes = rounds.expand()
       const { stored, generated } = rounds.result()
       const all = yield* gatherNamed(this.#ranks, {
@@ -191,17 +192,24 @@ export class SpreadEngine {
       const keysFit = (batch.to - batch.from) * Math.max(...all.widest) < 2 ** 31
       const uneventful = sum(all.missing) + sum(all.events) === 0 && this.count + sum(all.stored) < limit
       if (batch.rounds > 1 && !(uneventful && keysFit)) {
-        rounds.rewind(true)
+        rounds.forgetRecent()
         this.#batches.giveUp(batch)
         return undefined
       }
       if (!keysFit) throw new Error(`a state has ${Math.max(...all.widest)} successors: too many for several ranks`)
-      if (sum(all.missing) === 0) {
-        this.#batches.done(batch, missed)
+      if (sum(all.missing) > 0) {
+        mostMisses = Math.max(mostMisses, sum(all.missing) / noteWords)
+        isInOrder = false
+        rounds.fill(yield* this.#firstNotes(notes, all.missing))
+      } else if (isInOrder || sum(all.events) === 0) {
+        this.#batches.done(batch, mostMisses)
         return all
+      } else {
+        // As in `Rounds.run`, one more pass notes the events in order.
+        isInOrder = true
+        rounds.forgetRecent()
+        rounds.begin(0, count)
       }
-      rounds.fill(yield* this.#firstNotes(notes, all.missing))
-      rounds.rewind(this.#before(all.missing) > 0)
     }
   }
 
@@ -269,9 +277,9 @@ export class SpreadEngine {
   /** Changes the layout as `PackedEngine` does. Hashes change with it, so most states move to another owner. */
   *#layOut(): Collective<void> {
     const [{ parts }, heap, old] = [this.#space, this.#heap, this.#expander.codec]
-    if (dropsMessageBits(parts, old.layout, true))
+    if (dropsMessageBits(parts, old.layout, 'tight'))
       internInboxes(yield* gatherWords(this.#ranks, inboxesIn(this.#visited.allOwn(), old, parts)), old, parts)
-    const codec = new Codec(parts, chooseLayout(parts, true))
+    const codec = new Codec(parts, chooseLayout(parts, 'tight'))
     if (codec.layout.net && !old.layout.net) codec.assignAll()
     const recode = recoder(heap, old, codec, parts, this.#options.expand)
     this.#frontier.recode(codec.layout, states => {

@@ -35,8 +35,8 @@ export class Expander {
     this.#kernel = linkKernel(routeText(codec.layout, owners), engine, heap.backing, {})
   }
 
-  /** Starts a round with these states. */
-  load(segments: readonly Segment[]): void {
+  /** Puts these states into the log, and returns their number. */
+  load(segments: readonly Segment[]): number {
     const { stride } = this.#heap
     const count = lengthOf(segments.map(one => one.states)) / stride
     const { states, asleep } = this.#reserveStates(count)
@@ -45,7 +45,7 @@ export class Expander {
       states.set(one.states, one.first * stride)
       asleep.set(one.asleep, one.first * this.codec.layout.asleep)
     }
-    this.rounds.begin(0, count)
+    return count
   }
 
   /** The largest number of buffered successors of one state. */
