@@ -1,14 +1,18 @@
 import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads'
-import { backingOf } from '../explore/packed/backing.ts'
+import { borrowedBacking } from '../explore/packed/backing.ts'
 import { type Functions, link } from '../explore/packed/link.ts'
 import { type Assignment, command, control, names } from './team-protocol.ts'
 
 /** The entry point of a worker thread. It waits for a command, executes it, and resets the command to 0. */
-const given = workerData as { shared: Int32Array; port: MessagePort; memory: Parameters<typeof backingOf>[0] } | null
+const given = workerData as {
+  shared: Int32Array
+  port: MessagePort
+  memory: Parameters<typeof borrowedBacking>[0]
+} | null
 if (given?.shared) serve(given.shared, given.port, given.memory)
 
-function serve(shared: Int32Array, port: MessagePort, memory: Parameters<typeof backingOf>[0]): void {
-  const backing = backingOf(memory, true)
+function serve(shared: Int32Array, port: MessagePort, memory: Parameters<typeof borrowedBacking>[0]): void {
+  const backing = borrowedBacking(memory)
   let functions: Functions = {}
   for (;;) {
     Atomics.wait(shared, control.command, 0)

@@ -6,7 +6,7 @@ import { type Functions, link } from '../explore/packed/link.ts'
 import type { Team } from '../explore/packed/team.ts'
 import { type Assignment, command, control, controlWords, maxArguments, names } from './team-protocol.ts'
 
-/** Waking a thread and being woken costs about 60 µs of CPU time; one state or successor costs a few tenths of a µs. */
+/** Waking a thread and being woken costs about 60 µs of CPU time; inserting a successor costs about a twentieth of a µs. */
 const minParallelWork = 8192
 
 /**

@@ -67,17 +67,24 @@ function declaredIn(items: readonly Item[]): Map<string, Ident> {
   return new Map(names.flatMap(name => [name.serialised as string, name.text].map(key => [key, name] as const)))
 }
 
-/** Copies a tree with its names replaced. `kind` is that of the nearest node; with `file`, every span names that file. */
+/** Returns a tree with its names replaced, which shares all that is unchanged. `kind` is that of the nearest node; with `file`, every span names that file. */
 function mapped(value: unknown, kind: string, rename: (name: Ident, kind: string) => Ident, file?: string): unknown {
   if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return value.map(one => mapped(one, kind, rename, file))
+  if (Array.isArray(value)) {
+    const items = value.map(one => mapped(one, kind, rename, file))
+    return items.every((one, i) => one === value[i]) ? value : items
+  }
   const isName = 'text' in value && !('kind' in value)
   const node = (isName ? rename(value as Ident, kind) : value) as Record<string, unknown>
   const own = typeof node.kind === 'string' ? node.kind : kind
-  const copy: Record<string, unknown> = {}
+  let copy: Record<string, unknown> | undefined
   for (const key in node) {
-    if (key === 'span') copy.span = file === undefined ? node.span : { ...(node.span as Span), file }
-    else copy[key] = mapped(node[key], key === 'phases' ? key : own, rename, file)
+    const old = node[key]
+    if (typeof old !== 'object' || (key === 'span' && file === undefined)) continue
+    const made = key === 'span' ? { ...(old as Span), file } : mapped(old, key === 'phases' ? key : own, rename, file)
+    if (made === old) continue
+    copy ??= { ...node }
+    copy[key] = made
   }
-  return copy
+  return copy ?? node
 }

@@ -1,3 +1,20 @@
+/*
+ * Membership changes in the search with counter abstraction (`search.ts` defines the terms). `world/rings.ts` does the same for
+ * concrete nodes.
+ *
+ * When the nodes of a block change, those that are up form a ring: each installs the view and multicasts, and then all messages are
+ * delivered. Usually that is one step. With a budget for `abandoned`, a ring may instead stay open, so that the next fault interrupts it:
+ *
+ *     between rings ──── formCompletely ─────────────────────▶ settled
+ *           │  ▲                                                  ▲
+ *   #leaveOpen └──── interrupt ────┐                              │
+ *           └──────────────────▶ open ──── complete ──────────────┘
+ *
+ * Every operation works in three stages. It cuts the ring's groups out of the global state (`restrictTo`), asks `RingOutcomes` what can
+ * happen among them, and embeds each answer in the global state again (`applyOutcome`). Equal rings in different global states thus
+ * share one computation. A group is always named by its index in `CounterState.groups`.
+ */
+
 import type { ClosedModel } from '../model/closed.ts'
 import { afterSpending, budgetIndex, isMembershipFinal } from '../state/budgets.ts'
 import type { CounterState, Group } from './counter-state.ts'
@@ -17,10 +34,21 @@ import type { RingOutcome } from './ring-search.ts'
 import type { RingStatus, RingStatuses } from './ring-status.ts'
 import type { Templates } from './templates.ts'
 
-/**
- * Applies membership changes to counter states, as `Rings` does for concrete states. Each operation returns all
- * possible results. A block has at most one open ring, which is interrupted when the members of the block change.
- */
+/** A ring within a global state. Its leader may have been split off from a group, which renumbers the groups. */
+interface Ring {
+  readonly counters: CounterState
+  readonly members: readonly number[]
+  /** Returns the index that a group had before such a split. */
+  readonly originalOf: (group: number) => number
+}
+
+/** The successors that an operation gives a ring, or `undefined` if they depend on which node leads it, and that is still open. */
+type Successors = readonly Draft[] | undefined
+
+/** The blocks into which `#leaveOpen` divides a ring while it is cut out. */
+const side = { installs: 0, absent: 1 } as const
+
+/** Each operation returns all possible successors. A block has at most one open ring. */
 export class MembershipChanges {
   readonly #templates: Templates
   readonly #ringOutcomes: RingOutcomes
@@ -100,106 +128,95 @@ export class MembershipChanges {
   formCompletely(draft: Draft, block: number): readonly Draft[] {
     const members = this.members(draft.counters, block)
     if (members.length === 0) return [draft]
-    return this.#withLeaderIfNeeded(draft, members, (counters, ring) => {
-      const { counters: subState, indices } = restrictTo(counters, ring)
-      const outcomes = this.#ringOutcomes.form(subState, draft.monitors, this.isFinal(draft))
-      return this.#applied({ ...draft, counters }, indices, outcomes, { kind: 'formed' })
+    return this.#forEachLeader(draft.counters, members, ring => {
+      const { counters: alone, indices } = restrictTo(ring.counters, ring.members)
+      const outcomes = this.#ringOutcomes.form(alone, draft.monitors, this.isFinal(draft))
+      return embedded({ ...draft, counters: ring.counters }, indices, outcomes, { kind: 'formed' })
     })
   }
 
   /** Delivers all messages of an open ring whose members have all installed the view. */
   complete(draft: Draft, block: number): readonly Draft[] {
-    return this.#withLeaderIfNeeded(draft, this.members(draft.counters, block), (counters, ring) => {
-      const { counters: subState, indices } = restrictTo(counters, ring)
-      const outcomes = this.#ringOutcomes.complete(subState, draft.monitors, this.isFinal(draft))
-      return this.#applied({ ...draft, counters }, indices, outcomes, { kind: 'delivered' })
+    return this.#forEachLeader(draft.counters, this.members(draft.counters, block), ring => {
+      const { counters: alone, indices } = restrictTo(ring.counters, ring.members)
+      const outcomes = this.#ringOutcomes.complete(alone, draft.monitors, this.isFinal(draft))
+      return embedded({ ...draft, counters: ring.counters }, indices, outcomes, { kind: 'delivered' })
     })
   }
 
   /** Opens a ring without delivering a message, once for each non-empty subset of members that installs the view. */
   #leaveOpen(draft: Draft, block: number): readonly Draft[] {
-    const members = this.members(draft.counters, block)
-    return [...installationSubsets(draft.counters, members)].flatMap(({ counters: divided, present, missing }) =>
-      this.#withLeaderIfNeeded({ ...draft, counters: divided }, [...present, ...missing], (counters, ring, from) => {
-        const { counters: subState, indices } = restrictTo(counters, ring, i => (missing.includes(from(i)) ? 1 : 0))
-        const absent = subState.groups.map(group => group.block === 1)
-        const absentNodes = subState.groups.flatMap((group, i) => (absent[i] ? group.nodes : []))
-        const event = { kind: 'opened', ...(absentNodes.length > 0 && { absent: absentNodes }) } as const
-        return this.#applied(
-          { ...draft, counters },
-          indices,
-          this.#ringOutcomes.open(subState, absent, draft.monitors),
-          event,
-        )
-      }),
+    const subsets = [...installationSubsets(draft.counters, this.members(draft.counters, block))]
+    return subsets.flatMap(({ counters, present, missing }) =>
+      this.#forEachLeader(counters, [...present, ...missing], ring => this.#open(draft, ring, missing)),
     )
   }
 
+  /** `missing` are the groups that do not install the view. */
+  #open(draft: Draft, { counters, members, originalOf }: Ring, missing: readonly number[]): Successors {
+    const sideOf = (group: number): number => (missing.includes(originalOf(group)) ? side.absent : side.installs)
+    const { counters: alone, indices } = restrictTo(counters, members, sideOf)
+    const isAbsent = alone.groups.map(group => group.block === side.absent)
+    const absent = alone.groups.flatMap((group, i) => (isAbsent[i] ? group.nodes : []))
+    const outcomes = this.#ringOutcomes.open(alone, isAbsent, draft.monitors)
+    return embedded({ ...draft, counters }, indices, outcomes, { kind: 'opened', ...(absent.length > 0 && { absent }) })
+  }
+
   /**
-   * Interrupts the open ring of the groups in `ring`. `componentOfGroup` numbers the sets of groups that continue
-   * together, and is negative for a group that went down. Afterwards the groups are between rings, and keep their
-   * undelivered messages.
+   * Interrupts the open ring of these groups. `componentOf` numbers the sets of groups that continue together, and is negative for a
+   * group that went down. Afterwards the groups are between rings, and keep their undelivered messages.
    */
-  interrupt(draft: Draft, ring: readonly number[], componentOfGroup: (group: number) => number): readonly Draft[] {
-    const successors = this.#withLeaderIfNeeded(draft, ring, (counters, members, from) => {
-      const isAbsent = (i: number) => this.statusOf(counters.groups[i] as Group).phase === 'absent'
-      const component = (i: number) => componentOfGroup(from(i))
-      // A member that has not installed the view takes no part in the ring's deliveries.
-      const withoutAbsent = withStatuses(counters, (group, i) => {
-        if (!members.includes(i) || !isAbsent(i)) return group.status
-        return component(i) < 0 ? 0 : this.#statuses.id('none', this.statusOf(group).queue)
-      })
-      const present = members.filter(i => !isAbsent(i))
-      const { counters: subState, indices } = restrictTo(withoutAbsent, present, component)
-      const blocks = [...new Set(present.map(component))].filter(id => id >= 0)
-      const components = blocks.map(id =>
-        present.filter(i => component(i) === id).flatMap(i => (counters.groups[i] as Group).nodes),
-      )
-      const event = { kind: 'interrupted', components } as const
-      return this.#applied(
-        { ...draft, counters: withoutAbsent },
-        indices,
-        this.#ringOutcomes.interrupt(subState, draft.monitors),
-        event,
-      )
-    })
+  interrupt(draft: Draft, members: readonly number[], componentOf: (group: number) => number): readonly Draft[] {
+    const successors = this.#forEachLeader(draft.counters, members, ring =>
+      this.#interrupt(draft, ring, group => componentOf(ring.originalOf(group))),
+    )
     return successors.map(successor => ({ ...successor, counters: betweenRings(this.#templates, successor.counters) }))
   }
 
-  /** Embeds each outcome of a ring in the global state. `indices` are the ring's groups in that state. */
-  #applied(
-    draft: Draft,
-    indices: readonly number[],
-    outcomes: readonly RingOutcome[] | undefined,
-    event: Pick<RingEvent, 'kind' | 'absent' | 'components'>,
-  ): readonly Draft[] | undefined {
-    return outcomes?.map(outcome => applyOutcome(draft, indices, outcome, event))
+  #interrupt(draft: Draft, { counters, members }: Ring, componentOf: (group: number) => number): Successors {
+    const groupAt = (index: number): Group => counters.groups[index] as Group
+    const isAbsent = (index: number): boolean => this.statusOf(groupAt(index)).phase === 'absent'
+    // A member that has not installed the view takes no part in the ring's deliveries. It keeps its queue unless it went down.
+    const released = withStatuses(counters, (group, index) => {
+      if (!members.includes(index) || !isAbsent(index)) return group.status
+      return this.#statuses.id('none', componentOf(index) < 0 ? [] : this.statusOf(group).queue)
+    })
+    const present = members.filter(index => !isAbsent(index))
+    const { counters: alone, indices } = restrictTo(released, present, componentOf)
+    const components = [...new Set(present.map(componentOf))]
+      .filter(component => component >= 0)
+      .map(component =>
+        present.filter(index => componentOf(index) === component).flatMap(index => groupAt(index).nodes),
+      )
+    const outcomes = this.#ringOutcomes.interrupt(alone, draft.monitors)
+    return embedded({ ...draft, counters: released }, indices, outcomes, { kind: 'interrupted', components })
   }
 
-  /**
-   * Runs `compute` on a ring. If it returns `undefined` because it needs the leader, it is run once for each possible
-   * leader. Choosing a leader may split a group, so `from` maps each group index back to the original one.
-   */
-  #withLeaderIfNeeded(
-    { counters }: Draft,
+  /** Tries an operation without deciding which member has the lowest id. Only if it needs to know is it run for each possible leader. */
+  #forEachLeader(
+    counters: CounterState,
     members: readonly number[],
-    compute: (
-      counters: CounterState,
-      members: readonly number[],
-      from: (group: number) => number,
-    ) => readonly Draft[] | undefined,
+    operation: (ring: Ring) => Successors,
   ): readonly Draft[] {
-    const result = compute(counters, members, identity)
-    if (result) return result
+    const forAnyLeader = operation({ counters, members, originalOf: group => group })
+    if (forAnyLeader) return forAnyLeader
     return [...leaderChoices(this.#templates, counters, members)].flatMap(choice => {
-      const successors = compute(choice.counters, choice.members, group => choice.from[group] as number)
+      const successors = operation({ ...choice, originalOf: group => choice.from[group] as number })
       if (!successors) throw new OrderUndecided()
       return successors
     })
   }
 }
 
-const identity = (group: number) => group
+/** Embeds each outcome of a ring in the global state. `indices` are the ring's groups in that state. */
+function embedded(
+  draft: Draft,
+  indices: readonly number[],
+  outcomes: readonly RingOutcome[] | undefined,
+  event: Pick<RingEvent, 'kind' | 'absent' | 'components'>,
+): Successors {
+  return outcomes?.map(outcome => applyOutcome(draft, indices, outcome, event))
+}
 
 interface Installation {
   readonly counters: CounterState

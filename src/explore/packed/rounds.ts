@@ -30,6 +30,9 @@ export function nextRound(size: number, wasCrowded: boolean): number {
   return wasCrowded ? Math.max(round.least, size / 2) : Math.min(round.most, size * 2)
 }
 
+/** Expanding a state takes about as long as inserting this many successors, which is the unit of a team's work. */
+const successorsPerState = 6
+
 /** A worker's section of `Regions.todo`. */
 interface Share {
   readonly from: number
@@ -133,7 +136,7 @@ export class Rounds {
       if (isFull || this.#steps.maxSuccessors > this.#buffers.maxSuccessors)
         this.#buffers.enlarge(this.#heap, this.#codec.layout, this.#team.size, this.#steps.maxSuccessors)
       const left = this.#shares.map(one => [one.next, one.to])
-      const reached = this.#team.run('expand', left, work)
+      const reached = this.#team.run('expand', left, work * successorsPerState)
       for (const [worker, share] of this.#shares.entries()) share.next = reached[worker] as number
     }
   }

@@ -94,21 +94,50 @@ type Part = readonly [Shape, unknown]
 
 function* ofFields(owner: string, fields: readonly Field[], record: unknown): Generator<Growth> {
   for (const field of fields) {
-    let [number, size] = [0, 0]
-    const waiting = [partOf(record, field)]
-    for (let next = waiting.pop(); next; next = waiting.pop()) {
-      const [shape, value] = next
-      // A reduction may have left a field without a value.
-      if (value === undefined || value === null) continue
-      if (isUnbounded(shape) && Math.abs(value as number) > Math.abs(number)) number = value as number
-      const inner = partsOf(shape, value)
-      if (shape.kind === 'list' || shape.kind === 'enum') size += inner.length
-      for (const part of inner) waiting.push(part)
-    }
+    const { number, size } = measureOf(partOf(record, field))
     const what = `${owner}.${sourceNameOf(field)}`
     yield { what, measure: 'size', reached: size }
     yield { what, measure: 'value', reached: number }
   }
+}
+
+/** The unbounded number of the greatest magnitude in a value, and the count of the items in all its lists and recursive cases. */
+interface Measure {
+  readonly number: number
+  readonly size: number
+}
+
+const nothing: Measure = { number: 0, size: 0 }
+/** States share most of their values, so each is measured only once. Equal lists of different types may share one object. */
+const measured = new WeakMap<Shape, WeakMap<object, Measure>>()
+
+function knownMeasure([shape, value]: Part): Measure | undefined {
+  // A reduction may have left a field without a value.
+  if (value === undefined || value === null) return nothing
+  if (shape.kind === 'option') return knownMeasure([shape.of, value])
+  if (typeof value === 'object') return measured.get(shape)?.get(value)
+  return isUnbounded(shape) ? { number: value as number, size: 0 } : nothing
+}
+
+/** It does not recurse, because a value that grows without bound may be deeper than the call stack. */
+function measureOf(whole: Part): Measure {
+  for (const waiting = knownMeasure(whole) ? [] : [whole]; waiting.length > 0; ) {
+    const [given, value] = waiting.at(-1) as Part
+    const shape = given.kind === 'option' ? given.of : given
+    const inner = partsOf(shape, value)
+    const before = waiting.length
+    let [number, size] = [0, shape.kind === 'list' || shape.kind === 'enum' ? inner.length : 0]
+    for (const part of inner) {
+      const known = knownMeasure(part)
+      if (!known) waiting.push(part)
+      size += known?.size ?? 0
+      if (known && Math.abs(known.number) > Math.abs(number)) number = known.number
+    }
+    if (waiting.length > before) continue
+    waiting.pop()
+    measured.set(shape, (measured.get(shape) ?? new WeakMap()).set(value as object, { number, size }))
+  }
+  return knownMeasure(whole) as Measure
 }
 
 /** Whether a scalar type is unbounded. A set or map can only grow without bound if its elements or keys do. */
@@ -123,8 +152,6 @@ function partOf(record: unknown, { name, shape }: Field): Part {
 function partsOf(shape: Shape, value: unknown): Part[] {
   const each = (of: Shape, items: unknown) => Array.from(items as Iterable<unknown>, (item): Part => [of, item])
   switch (shape.kind) {
-    case 'option':
-      return [[shape.of, value]]
     case 'list':
     case 'set':
       return each(shape.of, value)

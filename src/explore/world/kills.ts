@@ -81,6 +81,7 @@ export class Kills {
   expandDrops(state: Int32Array): void {
     const { inboxes, inboxAt, locals, model } = this.#parts
     const isDown = (node: number) => !(locals[node] as Locals).states.at(state[node] as number).up
+    if (!locals.some((_, node) => isDown(node))) return
     for (const [node, inbox] of inboxes.entries()) {
       const local = locals[node] as Locals
       const id = state[inboxAt + node] as number
