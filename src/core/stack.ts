@@ -4,10 +4,12 @@ import {
   type Context,
   type Effect,
   type Input,
+  type Left,
   type MachineState,
   type Named,
   type NodeId,
   type Remaining,
+  type Watch,
 } from './machine.ts'
 import { key, same } from './value.ts'
 
@@ -190,6 +192,10 @@ class NodeStepRunner {
   readonly #pending: PendingInput[] = []
   /** Whether any machine accepted its input or had an effect. */
   #acted = false
+  /** The machine that is stepping. The two callbacks read it, so that one pair serves all machines. */
+  #machine = 0
+  readonly #watch: Watch | undefined
+  readonly #left: Left | undefined
 
   constructor(node: Node, state: NodeState, options: NonNullable<Options>) {
     this.#node = node
@@ -197,6 +203,17 @@ class NodeStepRunner {
     this.#options = options
     this.#routes = routesOf(node.stack)
     this.#states = state.slice()
+    this.#watch = options.watch && this.#watchOf(options.watch)
+    this.#left = options.left && this.#leftOf(options.left)
+  }
+
+  // V8 would allocate a function among the old objects if the constructor assigned it to a field directly.
+  #watchOf(watch: NonNullable<NonNullable<Options>['watch']>): Watch {
+    return (site, held, value) => watch(this.#machine, site, held, value)
+  }
+
+  #leftOf(left: NonNullable<NonNullable<Options>['left']>): Left {
+    return timer => armedDuration(this.#effects, this.#machine, timer) ?? left(this.#machine, timer)
   }
 
   take(input: Input, machine: number | undefined): NodeStep {
@@ -220,13 +237,13 @@ class NodeStepRunner {
     const { stack, contexts } = this.#node
     if (depth > maxSignalDepth) throw new Breach(stack.name, `more than ${maxSignalDepth} signals in one step`)
     const one = stack.machines[machine] as AnyMachine
-    const { watch, left } = this.#options
+    this.#machine = machine
     const { state, effects, refused } = (one.quick ?? one.step)(
       contexts[machine] as Context<unknown>,
       this.#states[machine],
       input,
-      watch && ((site, held, value) => watch(machine, site, held, value)),
-      left && (timer => armedDuration(this.#effects, machine, timer) ?? left(machine, timer)),
+      this.#watch,
+      this.#left,
     )
     this.#states[machine] = state
     this.#parts.push(refused ? { machine, input, effects, refused } : { machine, input, effects })

@@ -2,18 +2,7 @@ import { budgetIndex } from '../state/parts.ts'
 import type { Features } from './features.ts'
 import { privateOffset, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
-import {
-  fieldText,
-  flag,
-  meText,
-  missing,
-  netWords,
-  noEntry,
-  noteFnText,
-  range,
-  recentAtText,
-  recordWords,
-} from './macros.ts'
+import { fieldText, flag, meText, missing, netWords, noEntry, noteFnText, postponeText, range } from './macros.ts'
 import type { Regions } from './regions.ts'
 import { rowOf } from './sleep.ts'
 import { SleepText } from './sleep-text.ts'
@@ -78,23 +67,13 @@ fn expand(next, end) {
       ${links ? (this.#layout.net ? this.#messages() : this.#inboxes()) : ''}
       ${this.#allSpontaneous()}
       ${this.#features.splits || this.#features.pauses ? this.#network() : ''}
-      if (H[me + ${own.missing}] != missesBefore) { ${this.#postpone()} }
+      if (H[me + ${own.missing}] != missesBefore) { ${postponeText(this.#layout, this.#regions.todo)} }
     }
     next = next + 1;
   }
   H[me + ${own.filled}] = bn; H[me + ${own.skipped}] = skipped;
   return next;
 }`
-  }
-
-  /** Takes back all that the current state has produced, which may be wrong after a miss, and lists the state for the next pass. */
-  #postpone(): string {
-    const [layout, own] = [this.#layout, privateOffset]
-    return `
-      while (bn > start) { bn = bn - ${recordWords(layout)}; H[${recentAtText(layout, `H[bn + ${layout.words}]`)}] = 0; }
-      skipped = skippedBefore; H[me + ${own.events}] = eventsBefore;
-      let place = H[me + ${own.postponed}];
-      H[H[${this.#regions.todo}] + place] = parent; H[me + ${own.postponed}] = place + 1;`
   }
 
   #bases(): string {

@@ -1,5 +1,5 @@
 import type { Features } from './features.ts'
-import { firstPrivate, privateStride } from './heap.ts'
+import { firstPrivate, privateOffset, privateStride } from './heap.ts'
 import type { Layout } from './layout.ts'
 
 /** The size of a successor's record in the buffer: the state, its hash, its parent and its sleep set. */
@@ -61,7 +61,7 @@ export function recentWords(layout: Layout): number {
 }
 
 /** Generates the address at which that cache holds a state with this hash. */
-export function recentAtText(layout: Layout, hash: string): string {
+function recentAtText(layout: Layout, hash: string): string {
   return `recent + (${hash} & ${recentStates - 1}) * ${recentWords(layout)}`
 }
 
@@ -85,6 +85,18 @@ export function emitText(layout: Layout, words: readonly string[], asleep: reado
     ${all.map(k => `H[c + ${k}] = v${k};`).join(' ')}
     bn = bn + ${recordWords(layout)} - same * ${recordWords(layout)}; skipped = skipped + same;
   }`
+}
+
+/**
+ * Generates code that takes back all that `expand` has produced for the state `parent`, which may be wrong after a cache miss, and lists
+ * that state in the region `todo` for the next pass.
+ */
+export function postponeText(layout: Layout, todo: number): string {
+  const { events, postponed } = privateOffset
+  return `
+    while (bn > start) { bn = bn - ${recordWords(layout)}; H[${recentAtText(layout, `H[bn + ${layout.words}]`)}] = 0; }
+    skipped = skippedBefore; H[me + ${events}] = eventsBefore;
+    let place = H[me + ${postponed}]; H[H[${todo}] + place] = parent; H[me + ${postponed}] = place + 1;`
 }
 
 /** Generates the value of a field, for a state whose words are the locals `${name}0`, `${name}1`, … */
