@@ -30,7 +30,7 @@ interface Comparison {
   readonly slowdown: number | undefined
 }
 
-/** Compares `muster check` with SPIN on large searches, once each. Throws unless both find the same states and no violation. */
+/** Compares `muster check` with SPIN on searches of millions of states. Throws unless both find the same states and no violation. */
 export function benchLargeModels(write: (line: string) => void): void {
   const missing = missingForSpin()
   if (missing) throw new Error(missing)
@@ -50,7 +50,7 @@ export function benchLargeModels(write: (line: string) => void): void {
       })
     if (only !== undefined) return
     writeFigures('large-models', [...header, ...all.map(rowOf)])
-    writeFigures('range', [summaryOf(all.filter(({ one }) => one.distinct >= 10 * million))], 'README.md')
+    writeFigures('range', summaryOf(all), 'README.md')
   } finally {
     rmSync(folder, { recursive: true })
   }
@@ -63,16 +63,14 @@ function modelsIn(folder: string): Large[] {
     writeFileSync(path.join(folder, file), edit(text).replace(/, distinct \w+/, ''))
     return path.join(folder, file)
   }
-  const lockTable = path.join(packageRoot(), 'src', 'bench', 'lock-table')
+  const pair = (name: string): Pick<Large, 'model' | 'promela' | 'extraStates'> => {
+    const stem = path.join(packageRoot(), 'src', 'bench', name)
+    return { model: `${stem}.mu`, promela: readFileSync(`${stem}.pml`, 'utf8'), extraStates: 0 }
+  }
   return [
-    {
-      name: '`LockTable`',
-      model: `${lockTable}.mu`,
-      promela: readFileSync(`${lockTable}.pml`, 'utf8'),
-      extraStates: 0,
-      options: ['-o2'],
-      pan: ['-w22', '-m2000000'],
-    },
+    { name: '`Register`', ...pair('register'), pan: ['-w20', '-m1000'] },
+    { name: '`ThreeBrokers`', ...pair('kafka'), pan: ['-w22', '-m1000'] },
+    { name: '`LockTable`', ...pair('lock-table'), options: ['-o2'], pan: ['-w22', '-m2000000'] },
     {
       name: '`EWD998` with balances up to 5',
       model: resized('ewd998.mu', text => text.replace('balance[sender] < 2', 'balance[sender] < 5')),
@@ -99,7 +97,7 @@ function modelsIn(folder: string): Large[] {
 
 function compare(large: Large): Comparison {
   const { name, model, extraStates } = large
-  const [one, spin, two] = [measuredCheck([model]), bySpin(large), measuredCheck([model, '--workers', '2'])]
+  const { one, spin, two } = measured(large)
   for (const { distinct, verdict } of [one, two])
     if (distinct !== spin.distinct - extraStates || verdict !== 'holds' || spin.errors > 0)
       throw new Error(
@@ -119,10 +117,33 @@ function compare(large: Large): Comparison {
   }
 }
 
-function bySpin({ promela, options: spin = [], pan }: Large): Comparison['spin'] {
-  const compiled = verifier(promela, undefined, { spin, pan })
+/** A search of seconds runs five times, by turns, and the median counts. */
+function measured({ model, promela, options = [], pan }: Large): Pick<Comparison, 'one' | 'spin' | 'two'> {
+  const compiled = verifier(promela, undefined, { spin: options, pan })
+  const turn = () => ({
+    one: measuredCheck([model]),
+    spin: compiled.run(),
+    two: measuredCheck([model, '--workers', '2']),
+  })
+  const middle = <T>(all: T[], by: (one: T) => number): T => all.sort((a, b) => by(a) - by(b))[all.length >> 1] as T
   try {
-    return { ...compiled.run(), compileSeconds: compiled.compileSeconds }
+    const first = turn()
+    const turns = first.one.distinct < 10 * million ? [first, turn(), turn(), turn(), turn()] : [first]
+    const spin = middle(
+      turns.map(each => each.spin),
+      run => run.cpuSeconds,
+    )
+    return {
+      one: middle(
+        turns.map(each => each.one),
+        run => run.cpuSeconds,
+      ),
+      spin: { ...spin, compileSeconds: compiled.compileSeconds },
+      two: middle(
+        turns.map(each => each.two),
+        run => run.wallSeconds,
+      ),
+    }
   } finally {
     compiled.remove()
   }
@@ -143,9 +164,14 @@ function rowOf({ name, one, two, spin, slowdown }: Comparison): string {
   return `| ${cells.join(' | ')} |`
 }
 
-function summaryOf(all: readonly Comparison[]): string {
-  const ratio = ({ one, spin }: Comparison): number => one.cpuSeconds / spin.cpuSeconds
-  const sorted = all.toSorted((a, b) => ratio(a) - ratio(b))
-  const [best, worst] = [sorted[0] as Comparison, sorted.at(-1) as Comparison]
-  return `Muster takes ${ratio(best).toFixed(2)} to ${ratio(worst).toFixed(2)} of the CPU time of SPIN's search. The worst case is ${worst.name}.`
+function summaryOf(all: readonly Comparison[]): string[] {
+  const rangeOf = (isLarge: boolean): string => {
+    const chosen = all.filter(({ one }) => one.distinct >= 10 * million === isLarge)
+    const ratios = chosen.map(({ one, spin }) => one.cpuSeconds / spin.cpuSeconds)
+    const millions = chosen.map(({ one }) => one.distinct / million)
+    const span = (values: number[], digits: number): string =>
+      `${Math.min(...values).toFixed(digits)} to ${Math.max(...values).toFixed(digits)}`
+    return `| ${chosen.length} with ${span(millions, isLarge ? 0 : 1)} million states | ${span(ratios, 2)} |`
+  }
+  return ["| Models | Muster's CPU time, over that of SPIN's search |", '|---|---|', rangeOf(false), rangeOf(true)]
 }

@@ -23,6 +23,8 @@ const calls = [
   'cibadmin -Q',
   'crm_mon --output-as=xml',
 ]
+/** Commands of `muster`, which are compared by their CPU time. */
+const commands = ['resource status', 'resource move r0 op1', 'property set cluster-recheck-interval=Nmin']
 const rounds = 21
 
 /** Compares the wall time of each tool on a live node with that of Node on an empty script. */
@@ -52,6 +54,14 @@ export async function benchTools(line: (what: string, value: string) => void): P
       const [bare, own] = [median(times.map(one => one.bare)), median(times.map(one => one.own))]
       line(call, `${own.toFixed(0)} ms, ${(own / bare).toFixed(2)} times a bare start`)
     }
+    for (const command of commands) {
+      const times = Array.from({ length: rounds }, (_, round) => ({
+        bare: cpuMs(['-e', '0']),
+        own: cpuMs([mainProgram, ...command.replace('N', String(round + 1)).split(' '), '--state', folder]),
+      }))
+      const [bare, own] = [median(times.map(one => one.bare)), median(times.map(one => one.own))]
+      line(`muster ${command}`, `${own.toFixed(0)} CPU ms, ${(own / bare).toFixed(2)} times node -e 0`)
+    }
   } finally {
     node.kill('SIGKILL')
     await exited
@@ -64,6 +74,16 @@ function isSettled(folder: string): Promise<boolean> {
     status => (status as { readonly settled: boolean }).settled,
     () => false,
   )
+}
+
+/** The CPU time of Node with these arguments. Bash reports it to the millisecond. */
+function cpuMs(args: readonly string[]): number {
+  const script = 'TIMEFORMAT="%3U %3S"; { time "$@" >/dev/null 2>&1; } 2>&1'
+  const output = execFileSync('bash', ['--norc', '-c', script, 'bash', process.execPath, ...args], {
+    env: {},
+    encoding: 'utf8',
+  })
+  return 1000 * output.split(' ').reduce((sum, seconds) => sum + Number(seconds), 0)
 }
 
 /** Runs with an empty environment, as for an agent: NODE_EXTRA_CA_CERTS alone can double the startup time. */

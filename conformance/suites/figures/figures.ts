@@ -9,7 +9,7 @@ import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
 import { selected } from '../selection.ts'
 import { Cluster } from '../services/cluster.ts'
-import { costlyPlan, failover, installSlowFsync, slowChanges, throughput } from './grey-rows.ts'
+import { attributes, costlyPlan, failover, installSlowFsync, slowChanges, throughput } from './grey-rows.ts'
 import { idle, large, type Report, type Row, start } from './rows.ts'
 import { installAgents, workload } from './workload.ts'
 
@@ -17,6 +17,7 @@ const rows: Readonly<Record<string, Row>> = {
   idle,
   start,
   large,
+  attributes,
   slow_changes: slowChanges,
   slow_failover: failover(5),
   failover: failover(0),

@@ -53,6 +53,28 @@ export async function slowChanges(cluster: Cluster, report: Report): Promise<voi
   }
 }
 
+/** The time until `crm_attribute` has set a permanent attribute, and for comparison a transient one, and has read one. */
+export async function attributes(cluster: Cluster, report: Report): Promise<void> {
+  const { first, stack } = cluster
+  const rounds = 21
+  await withResources(cluster)
+  const calls = {
+    'sets for ever': '-n rack -v $round',
+    'sets until a reboot': '-l reboot -n load -v $round',
+    reads: '-n rack -G',
+  }
+  for (const [what, args] of Object.entries(calls)) {
+    // The shell measures, because entering the host takes longer than the call. The pause lets the cluster become idle.
+    const call = `${stack.tools}/crm_attribute -N op1 ${args} >/dev/null`
+    const timed = `began=$(date +%s%N); ${call} || exit 1; echo $(($(date +%s%N) - began))`
+    const script = `unset NODE_EXTRA_CA_CERTS; for round in $(seq ${rounds}); do sleep 0.3; ${timed}; done`
+    const { ok, output } = await first.run('sh', '-c', script)
+    if (!ok) throw new Error(`crm_attribute has failed: ${output}`)
+    const nanoseconds = output.trim().split('\n').map(Number)
+    report(`crm_attribute ${what}: ms`, (nanoseconds.sort((a, b) => a - b)[rounds >> 1] as number) / 1e6)
+  }
+}
+
 /** A node loses its power while each fsync takes this long. */
 export function failover(seconds: number): Row {
   return async (cluster, report) => {
