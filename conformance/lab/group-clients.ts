@@ -1,7 +1,7 @@
-import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { connectGroup, type GroupClient, type GroupEvent, type Member as Process } from '../../src/client/index.ts'
-import { nsenterArgs } from './namespaces.ts'
+import { Child } from './child.ts'
+import type { Host } from './hosts/host.ts'
 
 /** A member of a process group on a corosync or Muster node, which records the events that it receives. */
 export interface RecordingClient {
@@ -16,40 +16,25 @@ export interface RecordingClient {
 
 const program = fileURLToPath(new URL('../../../conformance/examples/clients/cpg-client.py', import.meta.url))
 
-interface CpgClient {
-  readonly command: (line: string) => void
-  readonly close: () => Promise<void>
-}
-
-/** Runs cpg-client.py, a client over libcpg, in the namespaces of a running corosync. */
-function cpgClient(pid: number, group: string, onLine: (line: string) => void): CpgClient {
-  const child = spawn('nsenter', nsenterArgs(pid, 'python3', program, group), { stdio: ['pipe', 'pipe', 'ignore'] })
-  const exited = new Promise<void>(resolve => child.once('exit', () => resolve()))
-  let rest = ''
-  child.stdin.on('error', () => undefined)
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    const lines = (rest + text).split('\n')
-    rest = lines.pop() ?? ''
-    for (const line of lines) onLine(line)
-  })
-  return {
-    command: line => void child.stdin.write(`${line}\n`),
-    close: async () => {
-      child.kill('SIGKILL')
-      await exited
-    },
-  }
-}
-
-/** A group member on a real corosync node. */
-export function libcpgClient(node: number, pid: number, group: string): RecordingClient {
+/** A group member on a host with corosync. It is cpg-client.py, a client over libcpg. */
+export function libcpgClient(host: Host, group: string): RecordingClient {
   const told: string[] = []
-  const { command, close } = cpgClient(pid, group, line => {
-    const event = JSON.parse(line) as GroupEvent & { readonly body?: string }
-    const body = event.body === undefined ? {} : { body: Uint8Array.from(Buffer.from(event.body, 'base64')) }
-    told.push(formatEvent({ ...event, ...body } as GroupEvent))
-  })
-  return { node, told, close, send: body => command(`send ${Buffer.from(body).toString('base64')}`) }
+  const child = new Child(host.inside('python3', program, group), { hasInput: true, seconds: Infinity })
+  async function read(): Promise<void> {
+    for (let line = await child.line(); ; line = await child.line()) {
+      const event = JSON.parse(line) as GroupEvent & { readonly body?: string }
+      const body = event.body === undefined ? {} : { body: Uint8Array.from(Buffer.from(event.body, 'base64')) }
+      told.push(formatEvent({ ...event, ...body } as GroupEvent))
+    }
+  }
+  // It reads until the client ends.
+  read().catch(() => undefined)
+  return {
+    node: host.id,
+    told,
+    close: async () => void (await child.kill()),
+    send: body => child.write(`send ${Buffer.from(body).toString('base64')}\n`),
+  }
 }
 
 /** A client over the control socket of a Muster node. */

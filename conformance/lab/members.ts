@@ -1,6 +1,5 @@
-import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process'
-import { mkdirSync, readFileSync } from 'node:fs'
-import path from 'node:path'
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process'
+import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { type Settings, section } from '../../src/formats/print-conf.ts'
 import { Daemon, daemonArgs } from '../../src/launch/daemon.ts'
@@ -10,8 +9,7 @@ import type { QuorumStatus } from '../../src/runtime/groups/quorum-info.ts'
 import { mainProgram } from '../../src/runtime/resources/agents/shipped.ts'
 import type { Json } from '../../src/trace/values.ts'
 import { controlSocketClient, libcpgClient, type RecordingClient } from './group-clients.ts'
-import { inNamespace, nsenterArgs } from './namespaces.ts'
-import type { Network } from './network.ts'
+import type { Host } from './hosts/host.ts'
 
 /** A node's view of membership and quorum, with the fields of corosync-quorumtool. */
 export interface QuorumView {
@@ -34,6 +32,7 @@ interface Link {
 /** A ring node that can be started, stopped and queried. Its state on disk survives restarts. */
 export interface Member extends Daemon {
   readonly node: number
+  readonly host: Host
   readonly real: boolean
   readonly start: () => void
   /** Queries the node's view; `undefined` if it does not answer. */
@@ -67,47 +66,58 @@ export function memberSections(logging: Settings): string[] {
   return [section('system', { sched_rr: 'no' }), section('logging', { ...toFile, ...logging })]
 }
 
-/** A daemon in the network namespace of a node, with a folder for its state and output. */
+/** A daemon on a host of the lab. Unlike those of `Host.daemon`, it is started, signalled and watched without a wait. */
 abstract class NodeDaemon extends Daemon {
   readonly node: number
-  protected readonly folder: string
+  readonly host: Host
   protected readonly conf: string
-  readonly #namespace: string
+  #pid: number | undefined
 
-  constructor(node: number, network: Network, folder: string, conf: string) {
+  constructor(host: Host, conf: string) {
     super()
-    this.node = node
-    this.#namespace = network.of(node)
-    this.folder = path.join(folder, `node${node}`)
+    this.node = host.id
+    this.host = host
     this.conf = conf
-    mkdirSync(this.folder, { recursive: true })
+  }
+
+  /** The daemon's own process id, outside the host. The command that enters the host forks it within milliseconds. */
+  override pid(): number {
+    const [parent, deadline] = [super.pid(), performance.now() + 5000]
+    while (!this.#pid && performance.now() < deadline && !/\) Z /.test(textOf(`/proc/${parent}/stat`)))
+      this.#pid = Number.parseInt(textOf(`/proc/${parent}/task/${parent}/children`), 10)
+    return this.#pid || parent
+  }
+
+  override signal(name: NodeJS.Signals): void {
+    try {
+      if (this.up()) process.kill(this.pid(), name)
+    } catch {
+      // It has just exited.
+    }
+    // That command stops itself when its child is stopped.
+    if (name !== 'SIGSTOP') super.signal('SIGCONT')
   }
 
   /** The suites read the timestamps of logs as UTC. */
   protected launch(command: readonly string[]): void {
-    this.run(inNamespace(this.#namespace, ...command), path.join(this.folder, 'output'), { TZ: 'UTC' })
+    this.#pid = undefined
+    this.run(this.host.inside('TZ=UTC', ...this.host.daemonEnvironment, ...command), this.host.disk('log/output'))
+  }
+
+  protected output(): string {
+    return this.host.log('output')
   }
 }
 
-/** A real corosync in namespaces of its own; its /run, /dev/shm, /etc/hosts, state and log are private to it. */
 export class RealMember extends NodeDaemon implements Member {
   readonly real = true
 
   start(): void {
-    for (const one of ['state', 'log']) mkdirSync(path.join(this.folder, one), { recursive: true })
-    const { dir } = path.parse(this.conf)
-    // Without these corosync asks a name server for its own address, and hangs.
-    const mounts = [
-      'mount -t tmpfs tmpfs /run',
-      'mount -t tmpfs tmpfs /dev/shm',
-      `mount --bind ${dir}/hosts /etc/hosts`,
-      `mount --bind ${dir}/resolv /etc/resolv.conf`,
-      'mkdir -p /var/log/corosync /var/lib/corosync',
-      `mount --bind ${this.folder}/state /var/lib/corosync`,
-      `mount --bind ${this.folder}/log /var/log/corosync`,
-      `exec corosync -f -c ${this.conf}`,
-    ]
-    this.launch(['unshare', '-m', '--propagation', 'private', 'sh', '-c', mounts.join(' && ')])
+    for (const one of ['lib/corosync', 'log/corosync']) mkdirSync(this.host.disk(one), { recursive: true })
+    // A corosync that was killed has left its buffers behind.
+    for (const one of readdirSync(this.host.file('/dev/shm')))
+      rmSync(this.host.file(`/dev/shm/${one}`), { recursive: true })
+    this.launch(['corosync', '-f', '-c', this.conf])
   }
 
   expect(votes: number): Promise<boolean> {
@@ -124,8 +134,7 @@ export class RealMember extends NodeDaemon implements Member {
   }
   /** The values below a key, as corosync-cmapctl prints them. */
   values(prefix: string): ReadonlyMap<string, string> {
-    const args = nsenterArgs(this.pid(), 'corosync-cmapctl', prefix)
-    const text = execFileSync('nsenter', args, { timeout: 10_000, encoding: 'utf8' })
+    const text = this.#tool(10_000, 'corosync-cmapctl', prefix)?.stdout ?? ''
     return new Map(
       [...text.matchAll(/^(\S+) \(\w+\) = (.*)$/gm)].map(([, key = '', value = '']) => [
         key.slice(prefix.length),
@@ -146,14 +155,15 @@ export class RealMember extends NodeDaemon implements Member {
   async #ask(...command: readonly string[]): Promise<boolean> {
     return this.#tool(5000, ...command)?.status === 0
   }
-  /** Runs a tool in the namespaces of the daemon, unless that is down. */
+  /** Runs a tool on the host, unless the daemon is down. */
   #tool(timeout: number, ...command: readonly string[]): SpawnSyncReturns<string> | undefined {
     if (!this.up()) return undefined
-    return spawnSync('nsenter', nsenterArgs(this.pid(), ...command), { timeout, encoding: 'utf8' })
+    const [program = '', ...args] = this.host.inside(...command)
+    return spawnSync(program, args, { timeout, encoding: 'utf8' })
   }
   /** corosync's log file, across restarts, with timestamps in UTC. */
   log(): string {
-    return textOf(path.join(this.folder, 'log/corosync.log'))
+    return this.host.log('corosync/corosync.log')
   }
 
   async see(): Promise<QuorumView | undefined> {
@@ -162,17 +172,16 @@ export class RealMember extends NodeDaemon implements Member {
   }
 
   async person(group: string): Promise<RecordingClient> {
-    return libcpgClient(this.node, this.pid(), group)
+    return libcpgClient(this.host, group)
   }
 
   /** Registers a quorum device on this node, which always or never casts its vote. */
   device(name: string, votes: 'always' | 'never'): Daemon {
-    const command = nsenterArgs(this.pid(), 'python3', deviceProgram, name, votes)
-    return new Daemon().run(['nsenter', ...command], path.join(this.folder, 'device'))
+    return new Daemon().run(this.host.inside('python3', deviceProgram, name, votes), this.host.disk('log/device'))
   }
 
   complaints(): readonly string[] {
-    return [textOf(path.join(this.folder, 'output')), this.log()]
+    return [this.output(), this.log()]
       .join('\n')
       .split('\n')
       .filter(line => errorPattern.test(line) && !harmlessPattern.test(line))
@@ -189,13 +198,14 @@ export interface MusterOptions {
   readonly views?: { readonly group: string; readonly nodes: readonly number[] }
 }
 
-/** `muster node` in a network namespace of its own. */
 export class MusterMember extends NodeDaemon implements Member {
   readonly real = false
   readonly #options: MusterOptions
+  readonly #state: string = this.host.disk('lib/muster')
 
-  constructor(node: number, network: Network, folder: string, conf: string, options: MusterOptions) {
-    super(node, network, folder, conf)
+  constructor(host: Host, conf: string, options: MusterOptions) {
+    super(host, conf)
+    mkdirSync(this.#state, { recursive: true })
     this.#options = options
   }
 
@@ -204,7 +214,7 @@ export class MusterMember extends NodeDaemon implements Member {
     this.launch([
       process.execPath,
       mainProgram,
-      ...daemonArgs('node', this.conf, this.node, this.folder),
+      ...daemonArgs('node', this.conf, this.node, this.#state),
       ...(likeCorosync ? ['--promises', 'corosync31'] : []),
       ...(corosyncIpc ? ['--corosync-ipc'] : []),
       ...(recorded ? ['--trace', this.traceFile()] : []),
@@ -261,19 +271,19 @@ export class MusterMember extends NodeDaemon implements Member {
   }
   /** The trace of all incarnations, if the node is `recorded`. */
   traceFile(): string {
-    return path.join(this.folder, 'trace.jsonl')
+    return this.host.disk('log/trace.jsonl')
   }
 
   /** The path of the node's control socket. */
   socket(): string {
-    return controlPath(this.folder)
+    return controlPath(this.#state)
   }
   person(group: string): Promise<RecordingClient> {
     return controlSocketClient(this.node, this.socket(), group)
   }
 
   log(): string {
-    return textOf(path.join(this.folder, 'output'))
+    return this.output()
   }
 
   complaints(): readonly string[] {

@@ -47,11 +47,6 @@ export function runIn(name: string, ...command: readonly string[]): string {
   return ip('netns', 'exec', name, ...command)
 }
 
-/** The arguments of nsenter for a command in the network and mount namespaces of a process. */
-export function nsenterArgs(pid: number, ...command: readonly string[]): string[] {
-  return ['-t', String(pid), '-n', '-m', ...command]
-}
-
 /** Why this machine cannot run these programs in namespaces, if it cannot. */
 export function missingForNamespaces(...programs: readonly string[]): string | undefined {
   const absent = ['ip', 'iptables', ...programs].find(one => spawnSync('sh', ['-c', `command -v ${one}`]).status !== 0)
@@ -66,5 +61,14 @@ export function missingForNamespaces(...programs: readonly string[]): string | u
 
 /** Why this machine cannot run a ring of corosync nodes with these further programs, if it cannot. */
 export function missingForRing(...more: readonly string[]): string | undefined {
-  return missingForNamespaces('corosync', 'corosync-quorumtool', 'unshare', 'nsenter', 'python3', ...more)
+  return missingForNamespaces(
+    'corosync',
+    'corosync-quorumtool',
+    'nft',
+    'unshare',
+    'nsenter',
+    'setpriv',
+    'python3',
+    ...more,
+  )
 }

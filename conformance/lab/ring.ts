@@ -7,6 +7,9 @@ import type { Crypto } from '../../src/formats/knet/crypto.ts'
 import { confText } from '../../src/formats/print-conf.ts'
 import { until } from '../../src/launch/until.ts'
 import { sleep } from '../../src/runtime/host/timer.ts'
+import { addressOf, type Bridge } from './bridge.ts'
+import type { Host } from './hosts/host.ts'
+import { Lab } from './hosts/lab.ts'
 import {
   type Member,
   MusterMember,
@@ -15,7 +18,6 @@ import {
   type QuorumView,
   RealMember,
 } from './members.ts'
-import { Network } from './network.ts'
 import { recheckStores, storesFlushed } from './recheck.ts'
 
 /** How long nodes may take to agree after a fault, in milliseconds. */
@@ -56,11 +58,12 @@ export function describeTransport(knet: KnetSetup | undefined): string {
     .join(' ')
 }
 
-/** A cluster of corosync and Muster nodes in network namespaces, with fault injection. */
+/** A ring of corosync and Muster nodes on the hosts of a lab, with fault injection. */
 export class Ring {
   readonly members: ReadonlyMap<number, Member>
-  readonly #network: Network
-  readonly #folder: string
+  /** The numbers of the knet links. Each is a subnet of its own. */
+  readonly links: readonly number[]
+  readonly #lab: Lab
   readonly #conf: string
   readonly #confOf: (setup: Setup) => string
   readonly #keyfile: string
@@ -71,48 +74,41 @@ export class Ring {
   /** The number of times that `settled` has queried a node's quorum status. Suites report it as a statistic. */
   looks = 0
 
-  /** `real` lists the ids of the nodes that run corosync, and `muster` those of the nodes that run Muster. */
-  constructor(
-    real: readonly number[],
-    muster: readonly number[],
-    {
-      token = 600,
-      debug = false,
-      likeCorosync = false,
-      recorded = false,
-      corosyncIpc = false,
-      views: group,
-      knet,
-      ...setup
-    }: RingOptions = {},
-  ) {
+  /** Boots a host for each node, and starts no daemon. `real` lists the ids of the nodes that run corosync, and `muster` the others. */
+  static async open(real: readonly number[], muster: readonly number[], options: RingOptions = {}): Promise<Ring> {
+    const ring = new Ring(real, muster, options)
+    for (const { host } of ring.members.values()) {
+      await host.boot()
+      for (const link of ring.links.slice(1)) await host.shell(`ip addr add ${addressOf(host.id, link)}/24 dev eth0`)
+    }
+    return ring
+  }
+
+  private constructor(real: readonly number[], muster: readonly number[], options: RingOptions) {
+    const { token = 600, debug = false, likeCorosync = false, recorded = false, corosyncIpc = false, ...rest } = options
+    const { views: group, knet, ...setup } = rest
     const all = [...real, ...muster].sort((a, b) => a - b)
+    const folder = mkdtempSync(path.join(os.tmpdir(), 'muster-live-'))
+    this.#lab = new Lab(folder, Math.max(...all), { observed: false, release: 12 })
     this.#partitions = [all]
-    this.#network = new Network(all, knet?.links)
-    this.#folder = mkdtempSync(path.join(os.tmpdir(), 'muster-live-'))
-    const folder = this.#folder
+    this.links = Array.from({ length: knet?.links ?? 1 }, (_, link) => link)
     this.#conf = path.join(folder, 'corosync.conf')
     this.#keyfile = path.join(folder, 'authkey')
     this.#knet = knet
     if (knet) this.#newKey()
     this.#confOf = one =>
-      confOf(one.listed ?? all, this.#network, this.#keyfile, { token, debug, ...one, knet: this.#knet })
+      confOf(one.listed ?? all, this.links, this.#keyfile, { token, debug, ...one, knet: this.#knet })
     this.configure(setup)
-    writeFileSync(path.join(folder, 'resolv'), '')
-    const hosts = all.map(node => `${this.#network.address(node)} n${node}\n`)
-    writeFileSync(path.join(folder, 'hosts'), ['127.0.0.1 localhost\n', ...hosts].join(''))
-    const views = group === undefined ? {} : { views: { group, nodes: muster } }
+    const hostOf = (node: number): Host => this.#lab.hosts[node - 1] as Host
+    const ours = {
+      likeCorosync,
+      recorded,
+      corosyncIpc,
+      ...(group !== undefined && { views: { group, nodes: muster } }),
+    }
     const members = [
-      ...real.map(node => new RealMember(node, this.#network, folder, this.#conf)),
-      ...muster.map(
-        node =>
-          new MusterMember(node, this.#network, folder, this.#conf, {
-            likeCorosync,
-            recorded,
-            corosyncIpc,
-            ...views,
-          }),
-      ),
+      ...real.map(node => new RealMember(hostOf(node), this.#conf)),
+      ...muster.map(node => new MusterMember(hostOf(node), this.#conf, ours)),
     ]
     this.members = new Map(members.map(one => [one.node, one]))
   }
@@ -143,18 +139,18 @@ export class Ring {
   }
   split(...groups: readonly (readonly number[])[]): void {
     this.#partitions = groups
-    this.#network.split(groups)
+    this.bridge.split(groups)
   }
   heal(): void {
     this.#partitions = [[...this.members.keys()]]
-    this.#network.heal()
-    this.#network.loss(0)
+    this.bridge.heal()
+    this.loss(0)
   }
   loss(probability: number): void {
-    this.#network.loss(probability)
+    this.bridge.loseRandomly(probability)
   }
-  get network(): Network {
-    return this.#network
+  get bridge(): Bridge {
+    return this.#lab.bridge
   }
 
   /**
@@ -239,9 +235,9 @@ export class Ring {
 
   async close(): Promise<void> {
     await this.#killAll()
-    this.#network.remove()
-    if (!this.#keepsFolder) rmSync(this.#folder, { recursive: true, force: true })
-    else process.stderr.write(`kept ${this.#folder}\n`)
+    await this.#lab.close()
+    if (!this.#keepsFolder) rmSync(this.#lab.folder, { recursive: true, force: true })
+    else process.stderr.write(`kept ${this.#lab.folder}\n`)
   }
 
   /** Ends the daemons, checks the traces of those of Muster, and returns the failures. After a failure, `close` keeps the folder. */
@@ -249,7 +245,7 @@ export class Ring {
     if ([...this.members.values()].every(one => one.real || one.log() === '')) return []
     await storesFlushed()
     await this.#killAll()
-    const failures = await recheckStores([this.#folder])
+    const failures = await recheckStores([this.#lab.folder])
     this.#keepsFolder ||= failures.length > 0
     return failures
   }
@@ -265,7 +261,7 @@ function text({ ring, quorate, expected, total, quorum }: QuorumView): string {
 
 function confOf(
   ids: readonly number[],
-  network: Network,
+  links: readonly number[],
   keyfile: string,
   { knet, token, debug, quorum = [], votes }: RingOptions,
 ): string {
@@ -282,8 +278,8 @@ function confOf(
     token_coefficient: 0,
   }
   const nodes = ids.map(id => ({
-    ...Object.fromEntries(network.links.map(link => [`ring${link}_addr`, network.address(id, link)])),
-    name: `n${id}`,
+    ...Object.fromEntries(links.map(link => [`ring${link}_addr`, addressOf(id, link)])),
+    name: `op${id}`,
     nodeid: id,
     quorum_votes: votes?.get(id),
   }))

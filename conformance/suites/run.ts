@@ -16,6 +16,7 @@ import { commandLine } from './command-line/suite.ts'
 import { corosyncConf } from './conf/suite.ts'
 import { corosyncIpc } from './corosync-ipc/suite.ts'
 import { openCorpus, outsideFolder } from './corpus.ts'
+import { cts } from './cts/suite.ts'
 import { debianIncidents } from './debian-incidents/suite.ts'
 import { explain } from './explain/suite.ts'
 import { explanations } from './explanations/suite.ts'
@@ -143,6 +144,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   installed,
   guests,
   soak,
+  cts,
   'corosync-ipc': corosyncIpc,
   listeners: listenersLive,
   runtime,
@@ -175,6 +177,7 @@ const daemons = [
   'installed',
   'guests',
   'soak',
+  'cts',
   'corosync-ipc',
   'listeners',
   'planted',
@@ -185,7 +188,7 @@ const daemons = [
 /** These suites need a machine image or take long, and run only when they are named. */
 const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
-  ...['resources-on-satellites', 'views'],
+  ...['resources-on-satellites', 'views', 'cts'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
   ...[
     'verdicts-mutants',

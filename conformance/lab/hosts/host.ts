@@ -82,8 +82,13 @@ export class Host {
 
   async run(...words: readonly string[]): Promise<Exit> {
     if (this.#init === undefined) return { ok: false, output: `${this.name} is off` }
+    return command(this.inside(...words))
+  }
+  /** The command line that runs a program on this host. The program is the child of that command, and is killed if the command is. */
+  inside(...words: readonly string[]): string[] {
+    if (this.#init === undefined) throw new Error(`${this.name} is off`)
     const enter = ['nsenter', '-t', String(this.#init), '-n', '-m', '-u', '-i', '-p']
-    return command([...enter, ...confined, ...environment, ...words])
+    return [...enter, ...confined, '--pdeathsig', 'KILL', ...environment, ...words]
   }
   /** Throws if the script fails. */
   async shell(script: string, ...args: readonly string[]): Promise<void> {

@@ -3,7 +3,7 @@ import { lstatSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
-import { withAllReports } from './faults.ts'
+import { withAllReports } from './record.ts'
 
 export const recordings = (): string => path.join(packageRoot(), 'conformance/examples/incidents/recorded.tar.xz')
 

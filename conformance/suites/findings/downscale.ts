@@ -26,14 +26,14 @@ const quorateConflict: Anomaly = all =>
 const quorumsDiffer: Anomaly = all => pairs(all).some(([a, b]) => inOneView(a, b) && a.quorum !== b.quorum)
 
 /** Runs the steps on `size` nodes with allow_downscale, waiting for stable rings after each, and then checks for the anomaly. */
-function runSteps(
+async function runSteps(
   token: number,
   { size, options = [] }: { readonly size: number; readonly options?: readonly string[] },
   steps: readonly Step[],
   hasAnomaly: Anomaly,
 ): Promise<Attempt> {
   const nodes = Array.from({ length: size }, (_, i) => i + 1)
-  const ring = new Ring(nodes, [], { token, quorum: ['allow_downscale: 1', ...options] })
+  const ring = await Ring.open(nodes, [], { token, quorum: ['allow_downscale: 1', ...options] })
   return on(ring, [], async () => {
     for (const step of steps) {
       await applyStep(ring, step)
@@ -62,9 +62,9 @@ async function applyStep(ring: Ring, step: Step): Promise<void> {
 }
 
 /** One of four nodes shuts down, and is removed from the nodelist. Resolves with the votes after each step. */
-function removeNode(token: number, real: readonly number[], muster: readonly number[]): Promise<string> {
+async function removeNode(token: number, real: readonly number[], muster: readonly number[]): Promise<string> {
   const quorum = ['allow_downscale: 1', 'expected_votes: 3']
-  const ring = new Ring(real, muster, { token, quorum })
+  const ring = await Ring.open(real, muster, { token, quorum })
   const look = async (): Promise<string> => {
     await ring.parted()
     await pause(1000)

@@ -4,8 +4,11 @@ import { Ring } from '../../lab/ring.ts'
 import { type Attempt, on, votesOf } from '../live/finding.ts'
 
 /** Three of five nodes boot. With the configured six expected votes they would have no majority, but that setting is ignored. */
-export function expectedVotesIgnored(token: number): Promise<Attempt> {
-  const ring = new Ring([1, 2, 3, 4, 5], [], { token, quorum: ['expected_votes_tracking: 1', 'expected_votes: 6'] })
+export async function expectedVotesIgnored(token: number): Promise<Attempt> {
+  const ring = await Ring.open([1, 2, 3, 4, 5], [], {
+    token,
+    quorum: ['expected_votes_tracking: 1', 'expected_votes: 6'],
+  })
   return on(ring, [1, 2, 3], async () => {
     await ring.settled()
     const seen = await ring.of(1).see()
@@ -20,7 +23,7 @@ const deviceWithOneVote = ['device {', '  model: net', '  votes: 1', '}']
 
 /** Two of three nodes boot, and node 2 has a device that votes. */
 async function withDevice<T>(token: number, quorum: readonly string[], play: (ring: Ring) => Promise<T>): Promise<T> {
-  const ring = new Ring([1, 2, 3], [], { token, quorum: [...quorum, ...deviceWithOneVote] })
+  const ring = await Ring.open([1, 2, 3], [], { token, quorum: [...quorum, ...deviceWithOneVote] })
   return on(ring, [1, 2], async () => {
     ring.split([1, 2], [3])
     await pause(500)
@@ -54,7 +57,7 @@ export function unreachedDevice(token: number): Promise<Attempt> {
 }
 
 /** Runs four nodes with wait_for_all and a one-vote device. `early` boot first; `vote` makes the device vote on the given nodes. */
-function withWaitForAll(
+async function withWaitForAll(
   token: number,
   early: readonly number[],
   play: (
@@ -62,7 +65,7 @@ function withWaitForAll(
     vote: (...nodes: readonly number[]) => Promise<ReadonlyMap<number, QuorumView>>,
   ) => Promise<boolean>,
 ): Promise<Attempt> {
-  const ring = new Ring([1, 2, 3, 4], [], { token, quorum: ['wait_for_all: 1', ...deviceWithOneVote] })
+  const ring = await Ring.open([1, 2, 3, 4], [], { token, quorum: ['wait_for_all: 1', ...deviceWithOneVote] })
   return on(ring, early, async () => {
     let seen: ReadonlyMap<number, QuorumView> = new Map()
     const shown = await play(ring, async (...nodes) => {
@@ -111,9 +114,9 @@ export function deviceForAway(token: number): Promise<Attempt> {
  * Three nodes register a device that never votes. After all have met, its vote is expected. Then node 3 is killed, and node 1 restarts
  * without the device and joins node 2.
  */
-export function deviceForgotten(token: number): Promise<Attempt> {
+export async function deviceForgotten(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3]
-  const ring = new Ring(nodes, [], { token, quorum: deviceWithOneVote })
+  const ring = await Ring.open(nodes, [], { token, quorum: deviceWithOneVote })
   const register = (node: number) => {
     const one = ring.of(node)
     if (one instanceof RealMember) one.device('Qdevice', 'never')
@@ -144,9 +147,9 @@ export function deviceForgotten(token: number): Promise<Attempt> {
 }
 
 /** One of two nodes with wait_for_all boots with a voting device. The device is lost, and the other node boots. */
-export function deviceLost(token: number): Promise<Attempt> {
+export async function deviceLost(token: number): Promise<Attempt> {
   const timeouts = ['  timeout: 1000', '  sync_timeout: 2000']
-  const ring = new Ring([1, 2], [], {
+  const ring = await Ring.open([1, 2], [], {
     token,
     quorum: ['wait_for_all: 1', ...deviceWithOneVote.toSpliced(2, 0, ...timeouts)],
   })
@@ -171,8 +174,8 @@ export function deviceLost(token: number): Promise<Attempt> {
 }
 
 /** Three of four nodes with wait_for_all boot in turn, each with a device. Node 1 loses the device's vote early, node 2 at the end. */
-export function deviceUnreachedTwice(token: number): Promise<Attempt> {
-  const ring = new Ring([1, 2, 3, 4], [], { token, quorum: ['wait_for_all: 1', ...deviceWithOneVote] })
+export async function deviceUnreachedTwice(token: number): Promise<Attempt> {
+  const ring = await Ring.open([1, 2, 3, 4], [], { token, quorum: ['wait_for_all: 1', ...deviceWithOneVote] })
   return on(ring, [1], async () => {
     const voting = (node: number, votes: 'always' | 'never') => {
       const one = ring.of(node)
@@ -212,10 +215,10 @@ export function deviceUnreachedTwice(token: number): Promise<Attempt> {
 const window = 2000
 
 /** Kills one of four nodes, and measures how far apart the last_man_standing windows of the others expire. */
-export function windowsEnd(token: number): Promise<Attempt> {
+export async function windowsEnd(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3, 4]
   const quorum = ['last_man_standing: 1', `last_man_standing_window: ${window}`]
-  const ring = new Ring(nodes, [], { token, quorum, debug: true })
+  const ring = await Ring.open(nodes, [], { token, quorum, debug: true })
   return on(ring, nodes, async () => {
     await ring.settled()
     ring.of(1).signal('SIGKILL')
@@ -242,10 +245,10 @@ function lastCount(log: string, votes: number): number {
  * Three nodes use wait_for_all, last_man_standing and auto_tie_breaker. Node 3 dies, the window expires, nodes 1 and 2 are partitioned,
  * the window expires again, and node 3 restarts and joins node 2. Both partitions are then quorate.
  */
-export function twoLastMenStanding(token: number): Promise<Attempt> {
+export async function twoLastMenStanding(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3]
   const standing = ['last_man_standing: 1', `last_man_standing_window: ${window}`]
-  const ring = new Ring(nodes, [], { token, quorum: ['wait_for_all: 1', 'auto_tie_breaker: 1', ...standing] })
+  const ring = await Ring.open(nodes, [], { token, quorum: ['wait_for_all: 1', 'auto_tie_breaker: 1', ...standing] })
   return on(ring, nodes, async () => {
     await ring.settled()
     ring.of(3).signal('SIGKILL')
@@ -265,7 +268,7 @@ export function twoLastMenStanding(token: number): Promise<Attempt> {
 }
 
 /** Boots all nodes but the `late` ones, and applies the partitions in order. The late nodes boot with the first partition. */
-export function splits(
+export async function splits(
   token: number,
   quorum: readonly string[],
   size: number,
@@ -274,7 +277,7 @@ export function splits(
 ): Promise<Attempt> {
   const nodes = Array.from({ length: size }, (_, i) => i + 1)
   const early = nodes.filter(node => !late.includes(node))
-  const ring = new Ring(nodes, [], { token, quorum })
+  const ring = await Ring.open(nodes, [], { token, quorum })
   return on(ring, early, async () => {
     ring.split(early, late)
     await pause(500)
@@ -297,8 +300,8 @@ export function splits(
 }
 
 /** A lone node of three with wait_for_all becomes quorate with one expected vote. Cancelling wait_for_all then undoes that. */
-export function cancelWaitResetsVotes(token: number): Promise<Attempt> {
-  const ring = new Ring([1, 2, 3], [], { token, quorum: ['wait_for_all: 1'] })
+export async function cancelWaitResetsVotes(token: number): Promise<Attempt> {
+  const ring = await Ring.open([1, 2, 3], [], { token, quorum: ['wait_for_all: 1'] })
   return on(ring, [1], async () => {
     await ring.settled()
     const alone = ring.of(1)

@@ -1,9 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { readCapture } from '../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
 import { tokenMatch } from '../../lab/packet-match.ts'
 import { Ring } from '../../lab/ring.ts'
+import { capture, sentBy, watch } from '../../lab/tap.ts'
 import { type Attempt, type Finding, on } from '../live/finding.ts'
 import { interruptRecovery } from '../live/interrupted-recovery.ts'
 import { selectedOf } from '../selection.ts'
@@ -206,12 +208,12 @@ export async function findings(): Promise<SuiteResult> {
  * token to node 2 if `twice` is set. Then node 1 is isolated. Virtual synchrony requires that node 3 recovers the message from node 2,
  * since both come from the same ring.
  */
-function earlyRelease(
+async function earlyRelease(
   token: number,
   twice: boolean,
   expected: { readonly 2: boolean; readonly 3: boolean },
 ): Promise<Attempt> {
-  const ring = new Ring([1, 2, 3], [], { token })
+  const ring = await Ring.open([1, 2, 3], [], { token })
   return on(ring, [1, 2, 3], async () => {
     await ring.settled()
     const clients = [
@@ -221,13 +223,13 @@ function earlyRelease(
     ]
     await pause(1500)
     const next = tokenSeq(ring) + 1
-    ring.network.drop(1, 3, '-p', 'udp', '!', '--sport', '5405')
-    ring.network.drop(2, 3, ...tokenMatch({ seq: next }))
-    if (!twice) ring.network.once(1, 2, ...tokenMatch({ seq: next }))
+    ring.bridge.lose(1, 3, 'udp sport != 5405')
+    ring.bridge.lose(2, 3, tokenMatch({ seq: next }))
+    if (!twice) ring.bridge.loseRepeated(1, 2, tokenMatch({ seq: next }))
     clients[0]?.send(Buffer.from('said once'))
     await pause(token * 0.7)
     ring.split([1], [2, 3])
-    ring.network.loss(0)
+    ring.loss(0)
     const seen = await ring.parted()
     await pause(500)
     const [, second, third] = clients.map(one => one.told.some(line => line.endsWith(' says said once')))
@@ -243,18 +245,18 @@ function earlyRelease(
  * has declared failed the peer that it never reached, and then the network heals. The finding is reproduced if no ring has formed after
  * ten times the timeouts.
  */
-function joinStorm(token: number): Promise<Attempt> {
+async function joinStorm(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3, 4]
-  const ring = new Ring(nodes, [], { token })
+  const ring = await Ring.open(nodes, [], { token })
   const consensus = 1.2 * token
   return on(ring, nodes, async () => {
     await ring.settled()
     ring.split(...nodes.map(node => [node]))
     await ring.parted()
     // Node 1 learns of all four nodes, and soon after that two peers know them too. Then it declares the third peer failed.
-    const known = await ring.network.watch(1, `${joins} and udp[25] = 4`, 5000)
-    const declaredFailed = await ring.network.watch(1, `${joins} and udp[29] = 1`, 8000)
-    ring.network.part([
+    const known = await watch(ring.bridge, 1, `${joins} and udp[25] = 4`, 5)
+    const declaredFailed = await watch(ring.bridge, 1, `${joins} and udp[29] = 1`, 8)
+    ring.bridge.part([
       [1, 3],
       [2, 4],
     ])
@@ -264,22 +266,22 @@ function joinStorm(token: number): Promise<Attempt> {
     await declaredFailed.seen
     ring.heal()
     await pause(10 * (token + consensus))
-    const before = ring.network.sent(1)
+    const before = sentBy(ring.bridge, 1)
     await pause(1000)
     const seen = await Promise.all(nodes.map(node => ring.of(node).see()))
     const whole = seen.every(one => one?.members.length === nodes.length)
     return {
       shown: !whole,
-      said: `${whole ? 'a ring' : 'no ring'} after ${(10 * (token + consensus)) / 1000} s, node 1 sends ${ring.network.sent(1) - before} packets a second`,
+      said: `${whole ? 'a ring' : 'no ring'} after ${(10 * (token + consensus)) / 1000} s, node 1 sends ${sentBy(ring.bridge, 1) - before} packets a second`,
     }
   })
 }
 /** A tcpdump filter for join messages. */
 const joins = 'udp and dst port 5405 and udp[11] = 3'
 
-function stalledRecovery(token: number): Promise<Attempt> {
+async function stalledRecovery(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3, 4, 5]
-  const ring = new Ring(nodes, [], { token })
+  const ring = await Ring.open(nodes, [], { token })
   return on(ring, nodes, async () => {
     await ring.settled()
     const found = await interruptRecovery(ring)
@@ -289,8 +291,8 @@ function stalledRecovery(token: number): Promise<Attempt> {
 
 /** The sequence number that the token of an idle ring carries. */
 function tokenSeq(ring: Ring): number {
-  const from = `udp and src host ${ring.network.address(1)} and src port 5405 and udp[11] = 0`
-  for (const datagram of readCapture(ring.network.capture(1, from, 1))) {
+  const from = `udp and src host ${addressOf(1)} and src port 5405 and udp[11] = 0`
+  for (const datagram of readCapture(capture(ring.bridge, 1, from, 1))) {
     const read = 'payload' in datagram ? decodePacket(datagram.payload) : undefined
     if (read && 'packet' in read && read.packet.kind === 'OrfToken') return read.packet.seq
   }

@@ -11,12 +11,12 @@ const tries = Number(process.env.MUSTER_TRIES ?? 10)
  * first messages, node 2 is still quorate, lowers its expected votes, and so keeps quorum alone while nodes 1 and 3 have it too. That
  * interval is under 4 ms and ring formation varies by more, so each attempt times the partition by a moving average of earlier ones.
  */
-export function windowInNewView(token: number): Promise<Attempt> {
+export async function windowInNewView(token: number): Promise<Attempt> {
   const nodes = [1, 2, 3]
   // The window is longer than ring formation, since the second ring has to form just as it expires.
   const window = 1000 + 3 * token
   const quorum = ['last_man_standing: 1', `last_man_standing_window: ${window}`]
-  const ring = new Ring(nodes, [], { token, quorum, debug: true })
+  const ring = await Ring.open(nodes, [], { token, quorum, debug: true })
   return on(ring, nodes, async () => {
     await ring.settled()
     const off: number[] = []

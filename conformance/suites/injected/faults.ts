@@ -1,8 +1,7 @@
 import type { Random } from '../../../src/core/random.ts'
-import { until } from '../../../src/launch/until.ts'
 import type { Host } from '../../lab/hosts/host.ts'
-import type { Stack } from '../../lab/hosts/stack.ts'
 import type { Side } from '../oracle/side.ts'
+import { nodeFaults, type Victim } from '../recording/node-faults.ts'
 
 /** An active instance of a primitive, on which a fault is injected. */
 export interface Target {
@@ -11,9 +10,8 @@ export interface Target {
   readonly promoted: boolean
 }
 
-interface Scene extends Target {
+interface Scene extends Target, Victim {
   readonly side: Side
-  readonly stack: Stack
   readonly random: Random
 }
 
@@ -30,9 +28,9 @@ export const faults = {
   standby: [1, ({ side, host }) => command(side, 'crm_attribute', '-N', host.name, '-n', 'standby', '-v', 'on')],
   ban: [1, ({ side, host, resource }) => command(side, 'crm_resource', '-r', resource, '--ban', '-N', host.name)],
   'power-loss': [1, ({ side, host }) => side.perform({ kind: 'node loss', do: 'lose', host: host.name })],
-  partition: [1, partition],
-  killed: [1, scene => signal(scene, 'KILL')],
-  frozen: [1, frozen],
+  partition: [1, nodeFaults.partition],
+  killed: [1, nodeFaults.killed],
+  frozen: [1, nodeFaults.frozen],
 } as const satisfies Record<string, readonly [weight: number, inject: (scene: Scene) => Promise<void>]>
 
 export function drawFault(random: Random): FaultKind {
@@ -70,25 +68,4 @@ async function failing(scene: Scene, action: string, code: number): Promise<void
   const hosts = everywhere ? side.lab.hosts.map(({ name }) => name) : [host.name]
   await side.perform({ kind: 'fault', do: 'fault', resource, hosts, action, code })
   await tamper(scene, 'fail')
-}
-
-async function partition({ side, host }: Scene): Promise<void> {
-  side.lab.bridge.isolate(host.id)
-  await until(() => !host.powered)
-  side.lab.bridge.heal()
-}
-
-async function signal({ stack, host }: Scene, name: 'KILL' | 'CONT'): Promise<void> {
-  await host.signal(stack.daemons[0], name)
-  await until(() => !host.powered)
-}
-
-/** The daemon runs again shortly before its host is fenced, so that it can log the pause. */
-async function frozen(scene: Scene): Promise<void> {
-  const { power } = scene.side.lab
-  power.latency = 3000
-  await scene.host.signal(scene.stack.daemons[0], 'STOP')
-  await until(() => power.busy)
-  await signal(scene, 'CONT')
-  power.latency = 0
 }

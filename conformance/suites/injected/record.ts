@@ -1,12 +1,12 @@
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { random as generator, type Random } from '../../../src/core/random.ts'
-import { corosyncConf } from '../../lab/hosts/lab.ts'
-import { logging, withSyslog } from '../failovers/record.ts'
 import { drawCib } from '../oracle/draw-cib.ts'
 import type { Driver } from '../oracle/driver.ts'
 import { loading } from '../oracle/scenario.ts'
 import { Side } from '../oracle/side.ts'
+import { appendedTo, Recorder } from '../recording/recorder.ts'
+import { logAsInstalled, withSyslog } from '../recording/syslog.ts'
 import { drawFault, type FaultKind, faults, repair } from './faults.ts'
 
 /** The injected fault of a run and its effects, as the lab saw them from outside the cluster. */
@@ -22,7 +22,6 @@ export interface Truth {
   readonly active: Readonly<Record<string, string>>
 }
 
-const logFiles = ['messages', 'pacemaker/pacemaker.log', 'corosync/corosync.log', 'muster.log']
 const quietMs = 500
 const faultsOfHistory = 4
 
@@ -37,7 +36,7 @@ export async function record(play: Play, driver: Driver, seeds: readonly number[
       if (!(await side?.reset())) {
         failures.push(...((await side?.close()) ?? []))
         side = new Side(path.join(folder, `lab-${seed}`), { ...driver, stack: withSyslog(driver.stack) })
-        side.lab.write('etc/corosync.conf', corosyncConf(side.lab.hosts, logging))
+        logAsInstalled(side.lab)
         await side.start()
       }
       await play(side as Side, driver, generator(seed), path.join(folder, String(seed)))
@@ -94,7 +93,7 @@ async function inject(
   const host = lab.hosts.find(({ name }) => name === node)
   if (!host) return undefined
   const calls = appendedTo(path.join(lab.folder, 'calls'))
-  await faults[fault][1]({ side, stack, random, resource, host, promoted: state === 'promoted' })
+  await faults[fault][1]({ side, lab, stack, random, resource, host, promoted: state === 'promoted' })
   let seen = await side.observe(quietMs)
   if (seen.off.length > 0 && random.chance(0.5)) {
     await side.perform({ kind: 'node return', do: 'return' })
@@ -111,25 +110,9 @@ async function inject(
 
 /** Returns a function that saves a truth with the lines that were logged since its last call. */
 function saver({ lab }: Side): (folder: string, truth: Truth) => void {
-  const logs = lab.hosts.flatMap(host =>
-    logFiles.map(name => ({ host, name, rest: appendedTo(host.disk(`log/${name}`)) })),
-  )
+  const recorder = new Recorder(lab)
   return (folder, truth) => {
-    for (const { host, name, rest } of logs) {
-      const text = rest()
-      mkdirSync(path.join(folder, host.name), { recursive: true })
-      if (text.length > 0) writeFileSync(path.join(folder, host.name, path.basename(name)), text)
-    }
+    recorder.saveLogs(folder)
     writeFileSync(path.join(folder, 'truth.json'), JSON.stringify(truth))
-  }
-}
-
-/** Returns a function that reads what has been appended to a file since now, or since its last call. */
-function appendedTo(file: string): () => Buffer {
-  let size = existsSync(file) ? statSync(file).size : 0
-  return () => {
-    const rest = existsSync(file) ? readFileSync(file).subarray(size) : Buffer.alloc(0)
-    size += rest.length
-    return rest
   }
 }

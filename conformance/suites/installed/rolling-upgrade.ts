@@ -95,5 +95,6 @@ const toSuccessor: Scenario = {
 export const rollingUpgrades: readonly Scenario[] = [
   fromRelease('0.4.2', 'f28fc319', 8),
   fromRelease('0.5.0', '7201566a', 9),
+  fromRelease('0.6.0', 'eee2db0e', 10),
   toSuccessor,
 ]

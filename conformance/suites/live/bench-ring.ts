@@ -1,10 +1,9 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism, loadavg, tmpdir } from 'node:os'
 import path from 'node:path'
-import { createInterface } from 'node:readline'
-import { missingForRing, nsenterArgs } from '../../lab/namespaces.ts'
+import { Child } from '../../lab/child.ts'
+import type { Host } from '../../lab/hosts/host.ts'
+import { missingForRing } from '../../lab/namespaces.ts'
 import { describeTransport, encrypted, type KnetSetup, plain, Ring } from '../../lab/ring.ts'
 import { compiled, hexOf } from '../corosync-ipc/cpg-probe.ts'
 import { selectedOf } from '../selection.ts'
@@ -36,23 +35,18 @@ interface Counter {
   readonly close: () => Promise<unknown>
 }
 
-function startCounter(pid: number, probe: string): Counter {
-  const child = spawn('nsenter', nsenterArgs(pid, probe, hexOf('bench')), { stdio: ['pipe', 'pipe', 'inherit'] })
-  const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
-  const ended = once(child, 'exit')
-  const send = (step: string): void => void child.stdin.write(`${step}\n`)
+function startCounter(host: Host, probe: string): Counter {
+  const child = new Child(host.inside(probe, hexOf('bench')), { hasInput: true, seconds: Infinity })
+  const send = (step: string): void => child.write(`${step}\n`)
   return {
     send,
     ask: async step => {
       send(step)
-      const { value = 'it has exited' } = await lines.next()
-      if (!/^(received|round trip) /.test(value)) throw new Error(`cpg-probe: ${value}`)
-      return value
+      const answer = await child.line()
+      if (!/^(received|round trip) /.test(answer)) throw new Error(`cpg-probe: ${answer}`)
+      return answer
     },
-    close: () => {
-      child.kill('SIGKILL')
-      return ended
-    },
+    close: () => child.kill(),
   }
 }
 
@@ -77,25 +71,23 @@ type Load = Record<'senders' | 'messages' | 'bytes', number>
 async function withRing<T>(kind: Kind, knet: KnetSetup | undefined, use: (one: Contender) => Promise<T>): Promise<T> {
   // The timeouts of links follow that of the token, and have to outlast a busy processor.
   const options = { knet, token: 3000, corosyncIpc: true }
-  process.env.MUSTER_RECORD = kind === 'unrecorded' ? 'off' : '256M'
-  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'corosync' ? [] : nodes, options)
+  const ring = await Ring.open(kind === 'corosync' ? nodes : [], kind === 'corosync' ? [] : nodes, options)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-bench-'))
   const counters: Counter[] = []
+  for (const { host } of ring.members.values())
+    host.daemonEnvironment = [`MUSTER_RECORD=${kind === 'unrecorded' ? 'off' : '256M'}`]
   try {
     for (const node of nodes) ring.of(node).start()
     const differences = await ring.settled()
     if (differences.length > 0) throw new Error(differences.join('; '))
     const pids = nodes.map(node => ring.of(node).pid())
     const probe = compiled('cpg-probe', 'cpg', folder)
-    counters.push(...pids.map(pid => startCounter(pid, probe)))
+    counters.push(...nodes.map(node => startCounter(ring.of(node).host, probe)))
     for (const one of counters) one.send(`members:${nodes.length}`)
     await Promise.all(counters.map(one => one.ask('receive:0')))
     return await use({ kind, counters, pids })
   } finally {
     for (const one of counters) await one.close()
-    // A killed daemon would leave its buffers in /dev/shm.
-    for (const node of nodes) ring.of(node).signal('SIGTERM')
-    for (const node of nodes) await ring.of(node).gone()
     await ring.close()
     rmSync(folder, { recursive: true })
   }
@@ -193,7 +185,7 @@ const kills = 6
 
 /** Kills node 3 and the representative in turn. Returns the times until the others form a ring, in token timeouts, ascending. */
 async function failovers(kind: Kind, knet: KnetSetup | undefined): Promise<number[]> {
-  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'corosync' ? [] : nodes, { token, knet })
+  const ring = await Ring.open(kind === 'corosync' ? nodes : [], kind === 'corosync' ? [] : nodes, { token, knet })
   const times: number[] = []
   try {
     for (const node of nodes) ring.of(node).start()

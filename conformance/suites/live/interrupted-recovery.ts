@@ -11,8 +11,8 @@ export async function interruptRecovery(ring: Ring): Promise<string[]> {
   const old = await latest()
   const survivors = [1, 2, 3, 4]
   // Node 2 misses a message of votequorum, so the recovery has one to send.
-  for (const node of [...survivors, 5]) ring.network.drop(node, 2, ...multicastMatch(old))
-  ring.network.drop(1, 2, ...tokenMatch({ ringSeq: old + 4, hop: 3 * survivors.length }))
+  for (const node of [...survivors, 5]) ring.bridge.lose(node, 2, multicastMatch(old))
+  ring.bridge.lose(1, 2, tokenMatch({ ringSeq: old + 4, hop: 3 * survivors.length }))
   await ring.of(3).expect(5)
   await pause(500)
   ring.of(5).signal('SIGKILL')

@@ -3,6 +3,7 @@ import { type Crypto, openFrame, sealer } from '../../../src/formats/knet/crypto
 import { readCapture } from '../../../src/formats/pcap.ts'
 import { until } from '../../../src/launch/until.ts'
 import type { Ring } from '../../lab/ring.ts'
+import { capture } from '../../lab/tap.ts'
 import { undisturbed } from './groups.ts'
 import type { Roles, Scenario } from './suite.ts'
 
@@ -12,7 +13,7 @@ const timeoutMs = 25_000
 
 export const largeMessages: Scenario = {
   name: 'all send messages of 60 KB',
-  play: (ring, { all }) => undisturbed(ring, all, 60_000, () => linksAre(ring, ring.network.links)),
+  play: (ring, { all }) => undisturbed(ring, all, 60_000, () => linksAre(ring, ring.links)),
 }
 
 /** The links are cut one after the other, so the first has to carry the ring again. */
@@ -20,7 +21,7 @@ export function linksCut(...links: readonly number[]): Scenario {
   return {
     name: `link ${links.join(' and then link ')} is cut and healed without a new membership`,
     play: async (ring, { all }) => {
-      const every = ring.network.links
+      const every = ring.links
       const found = await linksAre(ring, every)
       await pause(linkGraceMs)
       for (const link of links) found.push(...(await undisturbed(ring, all, 3_000, () => cutAndHeal(ring, link))))
@@ -37,8 +38,8 @@ export function cryptoChanged(crypto: Crypto): Scenario {
 }
 
 async function cutAndHeal(ring: Ring, link: number): Promise<string[]> {
-  const { links } = ring.network
-  ring.network.cutLink(link)
+  const { links } = ring
+  ring.bridge.cutLink(link)
   const found = await linksAre(
     ring,
     links.filter(other => other !== link),
@@ -52,7 +53,7 @@ async function rekey(ring: Ring, { all, real }: Roles, crypto: Crypto): Promise<
   const next = sealer(crypto, ring.rekey(crypto))
   if (!(await ring.of(real).reload())) return ['corosync refuses the reload']
   const usesIt = (node: number) =>
-    [...readCapture(ring.network.capture(node, 'inbound and udp', 2, '--immediate-mode'))].every(
+    [...readCapture(capture(ring.bridge, node, 'inbound and udp', 2, '--immediate-mode'))].every(
       one => !('error' in one) && openFrame([next], one.payload),
     )
   return eventually(async () => all.filter(node => !usesIt(node)).map(node => `node ${node} does not use them`))

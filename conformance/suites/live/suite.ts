@@ -188,7 +188,7 @@ async function playRing(plan: Plan) {
   const { real, muster, options } = plan
   const name = (scenario: string) => `${nameOf(plan)}: ${scenario}`
   const failures: { name: string; lines: string[] }[] = []
-  const ring = new Ring(real, muster, { ...options, views: viewGroup })
+  const ring = await Ring.open(real, muster, { ...options, views: viewGroup })
   const all = [...real, ...muster].sort((a, b) => a - b)
   const roles: Roles = {
     all,

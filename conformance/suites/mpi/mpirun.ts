@@ -1,12 +1,7 @@
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
-
-export interface RunResult {
-  readonly code: number | null
-  readonly stdout: string
-  readonly stderr: string
-}
+import { Child, type Ended } from '../../lab/child.ts'
 
 export interface LaunchOptions {
   /** If this is absent or 0, `mpirun` is not used. */
@@ -14,11 +9,8 @@ export interface LaunchOptions {
   /** The arguments that precede Node on the command line: options of `mpirun`, a wrapper, or another launcher. */
   readonly before?: readonly string[]
   /** Called at the first line of progress. */
-  readonly underWay?: (launcher: ChildProcess) => void
+  readonly underWay?: (launcher: Child) => void
 }
-
-/** In milliseconds. Only a hung process takes this long. */
-const timeout = 300_000
 
 export function missingForMpi(): string | undefined {
   const { stdout } = spawnSync('mpirun', ['--version'], { encoding: 'utf8' })
@@ -26,22 +18,15 @@ export function missingForMpi(): string | undefined {
 }
 
 /** Runs `muster` on this machine, with more ranks than processors if necessary. */
-export function muster(
-  args: readonly string[],
-  { ranks, before = [], underWay }: LaunchOptions = {},
-): Promise<RunResult> {
+export function muster(args: readonly string[], { ranks, before = [], underWay }: LaunchOptions = {}): Promise<Ended> {
   const main = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
   const mpirun = ['mpirun', '--allow-run-as-root', '--oversubscribe', '--bind-to', 'none', '-n', `${ranks}`]
-  const [command, ...rest] = [...(ranks ? mpirun : []), ...before, process.execPath, main, ...args]
-  const child = spawn(command as string, rest, { cwd: packageRoot(), stdio: ['ignore', 'pipe', 'pipe'], timeout })
-  const output = { stdout: '', stderr: '' }
-  let waiting = underWay
-  for (const name of ['stdout', 'stderr'] as const)
-    child[name].setEncoding('utf8').on('data', text => {
-      output[name] += text
-      if (!output.stderr.includes('at the fullest rank')) return
-      waiting?.(child)
-      waiting = undefined
-    })
-  return new Promise((resolve, reject) => child.on('error', reject).on('close', code => resolve({ code, ...output })))
+  const words = [...(ranks ? mpirun : []), ...before, process.execPath, main, ...args]
+  const child = new Child(words, { cwd: packageRoot(), seconds: 300 })
+  if (underWay)
+    child.prints('at the fullest rank').then(
+      () => underWay(child),
+      () => undefined,
+    )
+  return child.ended
 }

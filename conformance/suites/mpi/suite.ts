@@ -5,10 +5,11 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { addressOf } from '../../lab/bridge.ts'
+import type { Ended } from '../../lab/child.ts'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { Hosts } from './hosts.ts'
-import { type LaunchOptions, missingForMpi, muster, type RunResult } from './mpirun.ts'
+import { type LaunchOptions, missingForMpi, muster } from './mpirun.ts'
 
 /** A scenario fails by throwing. */
 type Scenario = (folder: string) => Promise<unknown>
@@ -48,7 +49,7 @@ const scenarios: Readonly<Record<string, Scenario>> = {
     const { code, stdout } = await muster(['check', committing(folder, 11)], {
       ranks: 2,
       // At the first progress line, mpirun forwards the signal to the ranks, which treat it like Ctrl-C.
-      underWay: launcher => launcher.kill('SIGUSR2'),
+      underWay: launcher => launcher.signal('SIGUSR2'),
     })
     assert.match(stdout, /incomplete[\s\S]*limit of Ctrl-C/)
     assert.equal(code, 2)
@@ -142,10 +143,10 @@ export async function mpi(): Promise<SuiteResult> {
 }
 
 /** Asserts that the exit code and JSON equal those of a single process, apart from time and memory. */
-async function sameResult(on: number | LaunchOptions, command: string): Promise<RunResult> {
+async function sameResult(on: number | LaunchOptions, command: string): Promise<Ended> {
   const args = [...command.split(' '), '--json']
   const [alone, spread] = await Promise.all([muster(args), muster(args, typeof on === 'number' ? { ranks: on } : on)])
-  const comparable = ({ code, stdout, stderr }: RunResult) => {
+  const comparable = ({ code, stdout, stderr }: Ended) => {
     assert.ok(stdout, stderr)
     return [code, JSON.parse(stdout, (name, value) => (name === 'cpuSeconds' || name === 'bytes' ? 0 : value))]
   }

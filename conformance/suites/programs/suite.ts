@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
+import { Child } from '../../lab/child.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { launch } from './processes.ts'
 
 interface Scenario {
   readonly name: string
@@ -98,25 +98,32 @@ async function play({ bug, shared, skewed }: Scenario): Promise<string> {
 
 const times = 5
 
+async function readLines(child: Child, count: number): Promise<void> {
+  for (let i = 0; i < count; i++) await child.line()
+}
+
 async function runNodes(cwd: string, traceOf: (node: number) => string): Promise<void> {
-  const all: ReturnType<typeof launch>[] = []
-  const start = (node: number, port: string) => {
-    const one = launch(
-      [...(node === 3 ? ['./client'] : ['python3', python]), `${node}`, traceOf(node), port, `${times}`],
+  const all: Child[] = []
+  const start = (node: number, port: string): Child => {
+    const program = node === 3 ? ['./client'] : ['python3', python]
+    // It runs until its input ends.
+    const one = new Child([...program, `${node}`, traceOf(node), port, `${times}`], {
       cwd,
-    )
+      hasInput: true,
+      seconds: 30,
+    })
     all.push(one)
     return one
   }
   try {
     const server = start(1, '0')
-    const port = await server.printed(1)
+    const port = await server.line()
     const first = start(2, port)
-    await first.printed(2)
+    await readLines(first, 2)
     await server.kill()
     start(1, port)
-    await Promise.all([first.printed(times - 2), start(3, port).printed(times)])
+    await Promise.all([readLines(first, times - 2), readLines(start(3, port), times)])
   } finally {
-    await Promise.all(all.map(one => one.stop()))
+    await Promise.all(all.map(one => one.endInput()))
   }
 }

@@ -1,12 +1,9 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { text as textOf } from 'node:stream/consumers'
 import { packageRoot } from '../../../src/spec-loader/project.ts'
+import { Child } from '../../lab/child.ts'
 
 /** In milliseconds. Only a hung command takes this long. */
-const timeoutMs = 300_000
 
 /** Follows pages of the manual in a shell, as a user would, and throws when a result differs from the page. */
 export class Reader {
@@ -70,16 +67,8 @@ export class Reader {
   async #failureOf(line: string): Promise<string | undefined> {
     this.looks++
     const started = Date.now()
-    const child = spawn('bash', ['-c', `exec 2>&1; ${line}`], {
-      cwd: this.folder,
-      env: environment(),
-      stdio: ['ignore', 'pipe', 'ignore'],
-      detached: true,
-    })
-    const timer = setTimeout(() => child.pid && process.kill(-child.pid, 'SIGKILL'), timeoutMs)
-    const [output, [code]] = await Promise.all([textOf(child.stdout), once(child, 'close')]).finally(() =>
-      clearTimeout(timer),
-    )
+    const options = { cwd: this.folder, env: environment(), isGroup: true, seconds: 300 }
+    const { code, stdout: output } = await new Child(['bash', '-c', `exec 2>&1; ${line}`], options).ended
     this.#output += output
     if (process.env.MUSTER_VERBOSE) process.stderr.write(`$ ${line} (${Date.now() - started} ms)\n${output}`)
     return code === Number(/# exit (\d+)$/.exec(line)?.[1] ?? 0) ? undefined : `${line}: exit ${code}\n${output}`

@@ -48,7 +48,7 @@ export interface Reducers {
 export async function recordScenario(scenario: Scenario, reducers: Reducers): Promise<Recording> {
   const real = scenario.nodes.filter(node => !scenario.muster.includes(node))
   const more = { token, knet, debug: true, likeCorosync: true, recorded: true }
-  const ring = new Ring(real, scenario.muster, { ...more, ...scenario.setup })
+  const ring = await Ring.open(real, scenario.muster, { ...more, ...scenario.setup })
   try {
     const recording = await new Recorder(ring, scenario, reducers).play()
     assertRechecked(await ring.recheck())

@@ -1,13 +1,15 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { confText } from '../../../src/formats/print-conf.ts'
 import { until } from '../../../src/launch/until.ts'
 import { sleep } from '../../../src/runtime/host/timer.ts'
+import { addressOf } from '../../lab/bridge.ts'
+import type { Host } from '../../lab/hosts/host.ts'
+import { Lab } from '../../lab/hosts/lab.ts'
 import { memberSections, RealMember } from '../../lab/members.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
-import { Network } from '../../lab/network.ts'
 import { quorumCluster } from '../quorum/cluster.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
@@ -25,23 +27,23 @@ export async function quorumOptions(_: SuiteOptions): Promise<SuiteResult> {
   const suite = 'quorum-options'
   const missing = missingForRing()
   if (missing !== undefined) return skipped(suite, missing)
-  const slots = Array.from({ length: parallelism }, (_, i) => i + 1)
-  const network = new Network(slots)
   const folder = mkdtempSync(path.join(os.tmpdir(), 'muster-options-'))
+  const lab = new Lab(folder, parallelism, { observed: false, release: 12 })
   const failures: { name: string; lines: string[] }[] = []
   const queue = [...cases]
-  const work = async (slot: number) => {
+  const work = async (host: Host) => {
+    await host.boot()
     for (let one = queue.shift(); one; one = queue.shift()) {
-      const text = confOf(one, network.address(slot))
-      const [expected, found] = [await daemon(text, network, slot, folder), await muster(text)]
+      const text = confOf(one, addressOf(host.id))
+      const [expected, found] = [await daemon(text, host), await muster(text)]
       if (expected !== found)
         failures.push({ name: nameOf(one), lines: [`corosync: ${expected}`, `Muster:   ${found}`] })
     }
   }
   try {
-    await Promise.all(slots.map(work))
+    await Promise.all(lab.hosts.map(work))
   } finally {
-    network.remove()
+    await lab.close()
     rmSync(folder, { recursive: true, force: true })
   }
   const played = cases.length
@@ -83,14 +85,12 @@ const timers = Object.entries({
 
 const refused = 'does not start'
 
-async function daemon(text: string, network: Network, slot: number, folder: string): Promise<string> {
-  const own = mkdtempSync(path.join(folder, 'one-'))
-  const conf = path.join(own, 'corosync.conf')
-  mkdirSync(own, { recursive: true })
+async function daemon(text: string, host: Host): Promise<string> {
+  // Nothing of the previous case remains.
+  for (const one of ['lib/corosync', 'log/corosync']) rmSync(host.disk(one), { recursive: true, force: true })
+  const conf = host.disk('corosync.conf')
   writeFileSync(conf, text)
-  writeFileSync(path.join(own, 'resolv'), '')
-  writeFileSync(path.join(own, 'hosts'), '127.0.0.1 localhost\n')
-  const member = new RealMember(slot, network, own, conf)
+  const member = new RealMember(host, conf)
   member.start()
   try {
     await sleep(100)

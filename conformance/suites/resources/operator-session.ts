@@ -1,28 +1,16 @@
-import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
+import { Child, type Ended } from '../../lab/child.ts'
 import { type Name, names } from './nodes.ts'
 import { journalOf, stateFile } from './operator-cib.ts'
-
-interface Exit {
-  readonly code: number | null
-  /** Standard output, and both outputs. */
-  readonly stdout: string
-  readonly text: string
-}
-
-interface Running {
-  readonly child: ChildProcess
-  readonly ended: Promise<Exit>
-}
 
 /** An operator at a shell, and an observer who looks only at the agents' own files. */
 export interface Session {
   /** Runs `muster LINE` on a node, and throws unless it exits with `code` and prints all of `prints`. */
   readonly type: (line: string, expected?: Expected) => Promise<string>
-  readonly begin: (line: string, on: Name) => Running
+  readonly begin: (line: string, on: Name) => Child
   readonly where: (resource: string) => readonly string[]
   readonly promoted: () => readonly string[]
   /** The starts and stops of `slow`, such as `gamma stop`. */
@@ -37,28 +25,11 @@ interface Expected {
 
 export const cli: string = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
 
-export function launch(program: string, args: readonly string[], uid?: number): Running {
-  const child = spawn(program, args, {
-    stdio: ['ignore', 'pipe', 'pipe'],
-    timeout: 120_000,
-    ...(uid && { uid, gid: uid }),
-  })
-  let [stdout, text] = ['', '']
-  child.stdout.on('data', more => {
-    stdout += more
-    text += more
-  })
-  child.stderr.on('data', more => {
-    text += more
-  })
-  const ended = new Promise<Exit>(resolve => {
-    child.on('error', error => resolve({ code: null, stdout, text: error.message }))
-    child.on('close', code => resolve({ code, stdout, text }))
-  })
-  return { child, ended }
-}
-
-export function check(what: string, { code, text }: Exit, { code: wanted = 0, prints = [] }: Expected): void {
+export function check(
+  what: string,
+  { code, text }: Pick<Ended, 'code' | 'text'>,
+  { code: wanted = 0, prints = [] }: Expected,
+): void {
   const missing = prints.find(one => !one.test(text))
   if (code !== wanted || missing)
     throw new Error(`${what}: expected exit ${wanted}${missing ? ` and ${missing}` : ''}, found exit ${code}:\n${text}`)
@@ -71,8 +42,9 @@ export function same(what: string, found: unknown, wanted: unknown): void {
 
 /** `home` has the state folders of the nodes. With `only`, the node of that id takes all commands. */
 export function sessionIn(folder: string, home: string, only?: number): Session {
-  const begin = (line: string, on: Name): Running =>
-    launch(process.execPath, [
+  const begin = (line: string, on: Name): Child =>
+    new Child([
+      process.execPath,
       cli,
       ...line.split(' '),
       '--state',

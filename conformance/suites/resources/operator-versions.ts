@@ -1,8 +1,9 @@
 import { chmodSync, linkSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { Child } from '../../lab/child.ts'
 import { names } from './nodes.ts'
-import { check, cli, launch, type Session, same } from './operator-session.ts'
+import { check, cli, type Session, same } from './operator-session.ts'
 import type { Scenario } from './scenarios.ts'
 
 export const nobody = 65_534
@@ -18,7 +19,7 @@ export function cibScenarios(
     writeFileSync(path.join(folder, name), text)
     return path.join(folder, name)
   }
-  const pacemaker = (tool: string, ...args: readonly string[]) => launch(`/usr/sbin/${tool}`, args).ended
+  const pacemaker = (tool: string, ...args: readonly string[]) => new Child([`/usr/sbin/${tool}`, ...args]).ended
   const banning = (xml: string, node: string): string =>
     xml.replace(
       '</constraints>',
@@ -82,8 +83,9 @@ export function cibScenarios(
           chmodSync(open, 0o755)
           linkSync(path.join(home, 'node-1', 'control'), path.join(open, 'control'))
           const before = await type('cib --history')
-          const exit = await launch(process.execPath, [cli, 'resources', '--disable', 'site', '--state', open], nobody)
-            .ended
+          const exit = await new Child([process.execPath, cli, 'resources', '--disable', 'site', '--state', open], {
+            uid: nobody,
+          }).ended
           check('as nobody', exit, { code: 4, prints: [/permission denied: only root and the user of the node/] })
           same('the history', await type('cib --history'), before)
         } finally {

@@ -98,7 +98,7 @@ export function commandScenarios(
         await type('resources --set slow delay=2s --wait')
         const command = begin('resources --restart slow', 'beta')
         await expect('slow is being stopped', now => now.of('slow').doing.includes('stop on gamma'))
-        command.child.kill('SIGINT')
+        command.signal('SIGINT')
         check(
           'the interrupted restart',
           { ...(await command.ended), code: 0 },

@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { Child } from '../../lab/child.ts'
 import type { ExpectedVerdict } from '../../lab/recheck.ts'
 import type { SuiteResult } from '../suite.ts'
 import { cibOf, type Resource } from './cib.ts'
@@ -10,7 +11,7 @@ import { hubId } from './hub.ts'
 import { type Nodes, startNodes } from './nodes.ts'
 import { commandScenarios } from './operator.ts'
 import { operatedCib, stateFile } from './operator-cib.ts'
-import { cli, launch, sessionIn } from './operator-session.ts'
+import { cli, sessionIn } from './operator-session.ts'
 import { cibScenarios, nobody } from './operator-versions.ts'
 import { comparePatchsets } from './patchsets.ts'
 import { type Expect, resourcesIn, type Scenario, scenariosIn, serviceFile, unfenced } from './scenarios.ts'
@@ -142,7 +143,8 @@ async function run(suite: string, onSatellites: boolean): Promise<SuiteResult> {
 /** The requirements of scenarios that this machine lacks, each with the reason. */
 async function missingRequirements(): Promise<ReadonlyMap<string, string>> {
   const asNobody =
-    process.getuid?.() === 0 && (await launch(process.execPath, [cli, '--version'], nobody).ended).code === 0
+    process.getuid?.() === 0 &&
+    (await new Child([process.execPath, cli, '--version'], { uid: nobody }).ended).code === 0
   return new Map([
     ...(existsSync(dummy) ? [] : [['service', `there is no ${dummy} (package resource-agents)`] as const]),
     ...(existsSync(crmDiff) ? [] : [['pacemaker', `there is no ${crmDiff} (package pacemaker-cli-utils)`] as const]),

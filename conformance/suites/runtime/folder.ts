@@ -1,25 +1,13 @@
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
-
-interface Started {
-  readonly child: ChildProcess
-  /** Waits until the output from now on contains this text; rejects if the process exits first. */
-  readonly prints: (text: string) => Promise<void>
-  /** Waits for the exit and returns all output; rejects if the exit code differs. */
-  readonly exits: (code: number | null) => Promise<string>
-}
-
-/** Milliseconds after which a process counts as hanging. */
-const timeout = 180_000
+import { Child } from '../../lab/child.ts'
 
 /** A temporary project outside the checkout, which can use the package only through its exports. */
 export class Folder {
   readonly #path = mkdtempSync(path.join(tmpdir(), 'muster-runtime-'))
-  readonly #children: ChildProcess[] = []
+  readonly #children: Child[] = []
 
   constructor() {
     this.write('package.json', '{ "type": "module" }')
@@ -35,40 +23,22 @@ export class Folder {
     writeFileSync(path.join(this.#path, name), text)
   }
 
-  muster(command: string): Started {
+  muster(command: string): Child {
     return this.node('node_modules/muster-ha/dist/src/cli/main.js', ...command.split(' '))
   }
 
-  node(...args: readonly string[]): Started {
-    const env = { ...process.env, NO_COLOR: '1' }
-    const child = spawn(process.execPath, args, { cwd: this.#path, env, timeout, killSignal: 'SIGKILL' })
+  node(...args: readonly string[]): Child {
+    const child = new Child([process.execPath, ...args], {
+      cwd: this.#path,
+      env: { ...process.env, NO_COLOR: '1' },
+      hasInput: true,
+    })
     this.#children.push(child)
-    let output = ''
-    for (const stream of [child.stdout, child.stderr])
-      stream.on('data', chunk => {
-        output += chunk
-        child.emit('output')
-      })
-    const closed = once(child, 'close')
-    const failure = (what: string) => new Error(`${args.join(' ')}: ${what}\n${output}`)
-    return {
-      child,
-      prints: text =>
-        new Promise((resolve, reject) => {
-          const from = output.length
-          child.on('output', () => output.includes(text, from) && resolve())
-          void closed.then(() => reject(failure(`ended without saying ${text}`)))
-        }),
-      exits: async expected => {
-        const [code] = await closed
-        if (code !== expected) throw failure(`exit ${code}, not ${expected}`)
-        return output
-      },
-    }
+    return child
   }
 
   remove(): void {
-    for (const child of this.#children) child.kill('SIGKILL')
+    for (const child of this.#children) child.signal('SIGKILL')
     rmSync(this.#path, { recursive: true, force: true, maxRetries: 3 })
   }
 }

@@ -71,7 +71,8 @@ async function commands(folder: Folder): Promise<void> {
   const [first, second, conformCommand = ''] = commandsOf(blocks('text')[0])
   const addresses = await addressOption(3)
   const [server, client] = [folder.muster(`${first} ${addresses}`), folder.muster(`${second} ${addresses}`)]
-  client.child.stdin?.end('Want\n')
+  client.write('Want\n')
+  await client.endInput()
   assert.match(await client.exits(0), /^\{"kind":"Got","number":1\}$/m)
   await server.exits(0)
   assert.match(await folder.muster(conformCommand).exits(0), /^accepted: \d+ events of 2 nodes/)
@@ -89,10 +90,10 @@ async function library(folder: Folder): Promise<void> {
     const server = folder.node('node.js', '1')
     await server.prints('runs Serving')
     await client.prints('\n')
-    server.child.kill('SIGKILL')
+    server.signal('SIGKILL')
     await server.exits(null)
   }
-  client.child.kill('SIGINT')
+  client.signal('SIGINT')
   const numbers = (await client.exits(0)).match(/^\d+$/gm) ?? []
   assert(numbers.length >= 3 && new Set(numbers).size === numbers.length, `got ${numbers}`)
   assert.match(await folder.muster('conform runs/1.jsonl runs/2.jsonl').exits(0), /4 process starts, 3 crashes/)
@@ -113,9 +114,9 @@ async function silence(folder: Folder): Promise<void> {
   const run = `run Feed --app externs.js ${await addressOption(2)} --node`
   const [one, two] = [folder.muster(`${run} 1`), folder.muster(`${run} 2 --signal Put{"body":"a"}`)]
   await one.prints('{"kind":"Fed","body":"A"}')
-  two.child.kill('SIGSTOP')
+  two.signal('SIGSTOP')
   await one.prints('{"kind":"Broke","peer":2}')
-  two.child.kill('SIGCONT')
+  two.signal('SIGCONT')
   await Promise.all([two.prints('{"kind":"Broke","peer":1}'), one.prints('connected to node 2')])
 }
 

@@ -234,5 +234,5 @@ function rollingFrom(commit: string): Scenario {
 
 export const scenarios: readonly Scenario[] = [
   ...[parentThenSatellite, isolated, operated, neverSeen, pairSplits, upgraded],
-  ...['f28fc319', '7201566a'].map(rollingFrom),
+  ...['f28fc319', '7201566a', 'eee2db0e'].map(rollingFrom),
 ]

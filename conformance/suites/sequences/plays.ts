@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Host } from '../../lab/hosts/host.ts'
 import type { ExpectedVerdict } from '../../lab/recheck.ts'
-import { failover, faults, tool } from '../failovers/faults.ts'
+import { failover, faults, tool } from '../recording/faults.ts'
 import type { Cluster } from '../services/cluster.ts'
 
 /** Faults and commands that follow each other without a repair in between. The cluster is that of the suite `failovers`. */
@@ -23,9 +23,7 @@ export const plays: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
     await c.served(c.first)
   },
   'partition-then-fenced-by-hand': async c => {
-    c.isolate(c.last)
-    await failover(c)
-    c.heal()
+    await faults.partition?.(c)
     await restart(c, c.last)
     await pause()
     await tool(c, c.first, 'stonith_admin', '--reboot', 'op3')
@@ -140,8 +138,7 @@ function pause(): Promise<void> {
 }
 
 async function loseLast(c: Cluster): Promise<void> {
-  await c.powerOff(c.last)
-  await failover(c)
+  await faults['power-loss']?.(c)
   await pause()
 }
 

@@ -1,13 +1,11 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { recheckCluster } from '../../lab/hosts/recheck.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 import { assertRechecked } from '../../lab/recheck.ts'
-import { configuration } from '../failovers/faults.ts'
-import { logging, save, withSyslog } from '../failovers/record.ts'
-import { Cluster } from '../services/cluster.ts'
+import { configuration, loggingCluster, setUp } from '../recording/faults.ts'
+import { recordScene } from '../recording/recorder.ts'
 import { onFail, plays, verdicts } from './plays.ts'
 
 /** The forms in which Pacemaker's last status is saved. */
@@ -19,21 +17,20 @@ export const statuses: Readonly<Record<string, readonly string[]>> = {
 
 /** Plays a sequence on a new cluster. Saves the logs in FOLDER/HOST, and the last status in FOLDER. */
 export async function record(name: string, stack: Stack, folder: string): Promise<void> {
-  const lab = new Lab(path.join(folder, 'lab'), 3)
-  try {
-    lab.write('etc/corosync.conf', corosyncConf(lab.hosts, logging))
-    const c = new Cluster(lab, withSyslog(stack))
-    await c.up(configuration(onFail[name]))
-    await c.active('db', c.last)
-    await plays[name]?.(c)
-    // The last results have yet to reach the logs.
-    await sleep(5_000)
-    for (const [file, [tool, ...flags]] of Object.entries(stack.kind === 'pacemaker' ? statuses : {}))
-      writeFileSync(path.join(folder, file), (await c.first.run(`${stack.tools}/${tool}`, ...flags)).output)
-    for (const host of lab.hosts) save(host, path.join(folder, host.name))
-  } finally {
-    await lab.close()
-  }
-  assertRechecked(await recheckCluster(lab.hosts, verdicts[name]))
-  rmSync(lab.folder, { recursive: true })
+  const c = loggingCluster(stack, folder)
+  await recordScene({
+    lab: c.lab,
+    setUp: () => setUp(c, configuration(onFail[name])),
+    fault: async () => plays[name]?.(c),
+    collect: async recorder => {
+      // The last results have yet to reach the logs.
+      await sleep(5_000)
+      for (const [file, [tool, ...flags]] of Object.entries(stack.kind === 'pacemaker' ? statuses : {}))
+        writeFileSync(path.join(folder, file), (await c.first.run(`${stack.tools}/${tool}`, ...flags)).output)
+      recorder.saveLogs(folder)
+      recorder.saveFolder('pacemaker/pengine', folder, 'pengine')
+    },
+  })
+  assertRechecked(await recheckCluster(c.hosts, verdicts[name]))
+  rmSync(c.lab.folder, { recursive: true })
 }

@@ -17,6 +17,8 @@ export interface Configuration {
   readonly defaults?: Pairs
   /** Instead of `power(nodes)`. */
   readonly devices?: readonly string[]
+  /** Further sections of the configuration. */
+  readonly sections?: readonly string[]
 }
 
 export const address = addressOf(100)
@@ -45,6 +47,7 @@ export function cibOf(nodes: number, configuration: Configuration): string {
       {},
       pairs('meta_attributes', 'defaults', configuration.defaults ?? { 'resource-stickiness': 100 }),
     ),
+    ...(configuration.sections ?? []),
   ]
   const version = { admin_epoch: 0, epoch: 1, num_updates: 0, 'validate-with': 'pacemaker-3.7' }
   return element('cib', version, element('configuration', {}, ...sections), element('status', {}))

@@ -50,7 +50,7 @@ async function play(sites: Sites): Promise<void> {
   sites.expect('only the node without power was fenced', [...lab.power.fenced].join() === third.name)
 }
 
-/** From real builds of 0.4.2 and 0.5.0. A CIB with tickets has no satellites, so `satellite-resources` upgrades those. */
+/** From real builds of 0.4.2, 0.5.0 and 0.6.0. A CIB with tickets has no satellites, so `satellite-resources` upgrades those. */
 export const rollingUpgrades: Readonly<Record<string, Scenario>> = Object.fromEntries(
-  ['f28fc319', '7201566a'].map(earlier => [`rolling_from_${earlier}`, { play, earlier, nodes: 3 }]),
+  ['f28fc319', '7201566a', 'eee2db0e'].map(earlier => [`rolling_from_${earlier}`, { play, earlier, nodes: 3 }]),
 )

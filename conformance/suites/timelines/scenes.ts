@@ -1,15 +1,14 @@
-import { cpSync, existsSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
-import { configuration, failover } from '../failovers/faults.ts'
 import { installSlowFsync, slowDown } from '../figures/grey-rows.ts'
+import { configuration, failover, faults, setUp as setUpThree } from '../recording/faults.ts'
+import { recordScene } from '../recording/recorder.ts'
 import { parentOf, up } from '../satellite-resources/scenarios.ts'
 import { withSatellite } from '../satellite-resources/stack.ts'
 import { Cluster } from '../services/cluster.ts'
-import { downtime } from '../services/history.ts'
 import { Sites } from '../sites/sites.ts'
 
 /** What the lab did, and what its observer saw from outside. */
@@ -29,12 +28,14 @@ interface Stage {
   readonly watched: Readonly<Record<string, string>>
 }
 
+type Fault = (cluster: Cluster) => Promise<void>
+
 /** The calm before and after a fault. */
 const calmMs = 6000
 const fencingMs = 3000
 
 /** Three nodes, of which op3 runs the group `site` and `db`. */
-function ofThree(fault: (cluster: Cluster) => Promise<void>, prepare?: (lab: Lab) => void): (folder: string) => Stage {
+function ofThree(fault: Fault, prepare?: (lab: Lab) => void): (folder: string) => Stage {
   return folder => {
     const cluster = new Cluster(new Lab(folder, 3), muster('muster', packageRoot()))
     cluster.lab.power.latency = fencingMs
@@ -45,8 +46,10 @@ function ofThree(fault: (cluster: Cluster) => Promise<void>, prepare?: (lab: Lab
         prepare?.(cluster.lab)
         // The traces cannot show when between two monitors a resource has failed.
         const { resources, ...rest } = configuration()
-        await cluster.up({ ...rest, resources: resources.map(one => one.replace('interval="2s"', 'interval="1s"')) })
-        await cluster.active('db', cluster.last)
+        await setUpThree(cluster, {
+          ...rest,
+          resources: resources.map(one => one.replace('interval="2s"', 'interval="1s"')),
+        })
       },
       fault: () => fault(cluster).then(() => cluster.last.name),
     }
@@ -54,14 +57,8 @@ function ofThree(fault: (cluster: Cluster) => Promise<void>, prepare?: (lab: Lab
 }
 
 export const scenes: Readonly<Record<string, (folder: string) => Stage>> = {
-  'power-loss': ofThree(async cluster => {
-    await cluster.powerOff(cluster.last)
-    await failover(cluster)
-  }),
-  partition: ofThree(async cluster => {
-    cluster.isolate(cluster.last)
-    await failover(cluster)
-  }),
+  'power-loss': ofThree(faults['power-loss'] as Fault),
+  partition: ofThree(faults.partition as Fault),
   'failed-stop': ofThree(async cluster => {
     cluster.inject('db-stop-op3', "sleep 2; echo 'ocf-exit-reason:the data directory is busy' >&2; exit 1")
     await cluster.last.shell('rm /run/witness/db')
@@ -100,26 +97,22 @@ export const scenes: Readonly<Record<string, (folder: string) => Stage>> = {
 /** Plays a scene in FOLDER/lab. Leaves the trace stores, and nothing else, in FOLDER/stores, and FOLDER/observed.json. */
 export async function record(name: string, folder: string): Promise<void> {
   const { lab, setUp, fault, watched } = (scenes[name] as (folder: string) => Stage)(path.join(folder, 'lab'))
-  try {
-    await setUp()
-    await sleep(calmMs)
-    const first = lab.samples.length - 1
-    const victim = await fault()
-    await sleep(calmMs)
-    const resources = Object.entries(watched).map(([resource, seen]) => [
-      resource,
-      { down: downtime(lab.samples.slice(first), seen, Date.now()), on: lab.active(seen).join() },
-    ])
-    writeFileSync(
-      path.join(folder, 'observed.json'),
-      JSON.stringify({ victim, resources: Object.fromEntries(resources) }),
-    )
-  } finally {
-    await lab.close()
-  }
-  for (const host of lab.hosts)
-    for (const state of ['muster', 'muster-ticket']) {
-      const store = host.disk(`lib/${state}/traces`)
-      if (existsSync(store)) cpSync(store, path.join(folder, 'stores', host.name, state, 'traces'), { recursive: true })
-    }
+  let victim = ''
+  const recorder = await recordScene({
+    lab,
+    setUp,
+    calmMs,
+    fault: async () => {
+      victim = await fault()
+    },
+    collect: (_, downOf) => {
+      const seen = Object.entries(watched).map(([id, name]) => [
+        id,
+        { down: downOf(name), on: lab.active(name).join() },
+      ])
+      writeFileSync(path.join(folder, 'observed.json'), JSON.stringify({ victim, resources: Object.fromEntries(seen) }))
+    },
+  })
+  for (const state of ['muster', 'muster-ticket'])
+    recorder.saveFolder(`${state}/traces`, path.join(folder, 'stores'), `${state}/traces`)
 }

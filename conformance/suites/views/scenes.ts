@@ -1,6 +1,7 @@
 import type { NodeProcess } from '../../../src/launch/processes.ts'
 import { until } from '../../../src/launch/until.ts'
-import { check, cli, launch, same } from '../resources/operator-session.ts'
+import { Child } from '../../lab/child.ts'
+import { check, cli, same } from '../resources/operator-session.ts'
 import type { Application } from './application.ts'
 import type { Entry } from './history.ts'
 
@@ -61,7 +62,7 @@ async function heal({ nodes }: Stage): Promise<void> {
 
 /** Types the command that the status names, in every group. */
 async function choose(stage: Stage, node: number): Promise<void> {
-  const muster = (...words: string[]) => launch(process.execPath, [cli, ...words, '--state', stage.home(1)]).ended
+  const muster = (...words: string[]) => new Child([process.execPath, cli, ...words, '--state', stage.home(1)]).ended
   check('muster status', await muster('status'), {
     prints: groups.map(one => new RegExp(`muster view choose ${one.group} NODE`)),
   })

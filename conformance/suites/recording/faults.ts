@@ -1,6 +1,11 @@
+import path from 'node:path'
 import type { Host } from '../../lab/hosts/host.ts'
+import { Lab } from '../../lab/hosts/lab.ts'
+import type { Stack } from '../../lab/hosts/stack.ts'
 import { type Configuration, monitor, primitive, web } from '../services/cib.ts'
-import type { Cluster } from '../services/cluster.ts'
+import { Cluster } from '../services/cluster.ts'
+import { nodeFaults } from './node-faults.ts'
+import { logAsInstalled, withSyslog } from './syslog.ts'
 
 /** Faults for three nodes, of which op3 runs the group `site` (vip, web) and the Witness `db`. Each resolves after its effects. */
 export const faults: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
@@ -8,21 +13,9 @@ export const faults: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
     await c.powerOff(c.last)
     await failover(c)
   },
-  partition: async c => {
-    c.isolate(c.last)
-    await failover(c)
-  },
-  killed: async c => {
-    await c.signal(c.last, 'KILL')
-    await failover(c)
-  },
-  frozen: async c => {
-    c.lab.power.latency = 8000
-    await c.signal(c.last, 'STOP')
-    await c.until('fencing is requested', () => c.lab.power.busy)
-    await c.signal(c.last, 'CONT')
-    await failover(c)
-  },
+  partition: c => nodeFaults.partition({ ...c, host: c.last }).then(() => failover(c)),
+  killed: c => nodeFaults.killed({ ...c, host: c.last }).then(() => failover(c)),
+  frozen: c => nodeFaults.frozen({ ...c, host: c.last }, 8000).then(() => failover(c)),
   'service-crash': async c => {
     await c.last.shell('kill -KILL $(cat /run/nginx.pid /proc/$(cat /run/nginx.pid)/task/*/children)')
     await c.until('nginx is gone', () => !c.isActive('nginx'))
@@ -69,8 +62,17 @@ export const faults: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
   },
 }
 
-/** After these, every tool that makes support archives is run. */
-export const withAllReports: readonly string[] = ['hanging-stop', 'standby']
+/** Three nodes in FOLDER/lab that log as installed ones do. */
+export function loggingCluster(stack: Stack, folder: string): Cluster {
+  const lab = new Lab(path.join(folder, 'lab'), 3)
+  logAsInstalled(lab)
+  return new Cluster(lab, withSyslog(stack))
+}
+
+export async function setUp(c: Cluster, chosen: Configuration = configuration()): Promise<void> {
+  await c.up(chosen)
+  await c.active('db', c.last)
+}
 
 export function configuration(onFail?: string): Configuration {
   const { resources, prefers } = web(3)
