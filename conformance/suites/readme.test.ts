@@ -89,3 +89,13 @@ test('the checker finds the counterexample of the first screen in its spec', asy
   const output = stripVTControlCharacters(stdout + stderr).replace(/[\d.]+ s CPU.*/, '…')
   expect([status, output]).toEqual([1, shown])
 })
+
+test("the guide's chapter on protocols quotes its example files", () => {
+  const read = (file: string) => readFileSync(path.join(packageRoot(), file), 'utf8')
+  const files = ['draft', 'handover'].map(name => unwrapped(read(`conformance/examples/guide/${name}.mu`)))
+  const blocks = [...read('src/docs/guide/protocols.md').matchAll(/^```mu\n([\s\S]*?)^```/gm)].map(found =>
+    unwrapped(found[1]),
+  )
+  expect(blocks.length).toBeGreaterThan(3)
+  expect(blocks.filter(block => !files.some(file => file.includes(block)))).toEqual([])
+})

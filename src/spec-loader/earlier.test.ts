@@ -25,7 +25,7 @@ const last = path.join(archive, readdirSync(archive).sort().at(-1) as string)
 const sourcesIn = (file: string): Source[] => JSON.parse(gunzipSync(readFileSync(file)).toString()).sources
 const released = sourcesIn(last)
 const minutes = 180_000
-/** Parts of version 3 of the controllers' protocol that have no counterpart in version 4 (src/docs/reference/modules.md). */
+/** Parts of version 3 of the controllers' protocol that have no counterpart in version 4 (src/docs/reference/mixed-releases.md). */
 const withdrawn: Readonly<Record<string, readonly string[]>> = {
   'cluster/attributes': ['WithdrawUpdate', 'WithdrawUpdateShape'],
   // This module is internal, and the fencer now always reads the metadata.
@@ -97,7 +97,7 @@ test('every export and model of the last release still exists', { timeout: minut
   expect([...modelsOf(program).keys()].filter(name => !models.has(name))).toEqual([])
 })
 
-/** The builds of 0.1.0 are older. Their signatures had changed by the next release, as src/docs/reference/modules.md says. */
+/** The builds of 0.1.0 are older. Their signatures had changed by the next release, as src/docs/reference/mixed-releases.md says. */
 const sinceLibrary = readdirSync(archive).filter(file => file >= '2026-12-27')
 
 test.each(sinceLibrary)('the library keeps the signatures of %s', { timeout: minutes }, async file => {

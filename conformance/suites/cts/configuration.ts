@@ -1,3 +1,5 @@
+import { symlinkSync } from 'node:fs'
+import path from 'node:path'
 import { addressOf } from '../../lab/bridge.ts'
 import type { Lab } from '../../lab/hosts/lab.ts'
 import {
@@ -12,6 +14,8 @@ import {
   witness,
 } from '../services/cib.ts'
 
+const mockAgent = 'fence_mock_reboot_on_port'
+
 /** These follow the promoted instance of `stateful`. */
 export const followers: readonly string[] = ['member1', 'member2', 'member3', 'last']
 
@@ -20,7 +24,7 @@ export const followers: readonly string[] = ['member1', 'member2', 'member3', 'l
  * resource after the group. op2 has a fencing level of two devices, and op3 a first level that fails.
  */
 export function configurationOf({ hosts }: Lab): Configuration {
-  const mock = 'stonith:fence_mock_reboot_on_port'
+  const mock = `stonith:${mockAgent}`
   const ping = { host_list: addressOf(254), name: 'connected', attempts: 1, dampen: '1s', pidfile: '/run/ping-reach' }
   const level = (target: string, index: number, devices: string): string =>
     element('fencing-level', { id: `${target}-${index}`, target, index, devices })
@@ -80,8 +84,9 @@ export function configurationOf({ hosts }: Lab): Configuration {
   }
 }
 
-/** Teaches the agent of `migrator` the two halves of a migration. */
-export function allowMigration(lab: Lab): void {
+/** Installs the mock fence agent, and teaches the agent of `migrator` the two halves of a migration. No host may have booted yet. */
+export function prepareAgents(lab: Lab): void {
+  symlinkSync('fence_mock', path.join(lab.folder, 'sbin', mockAgent))
   lab.write('faults/migrator-migrate_to', 'rm -f "$state"')
   lab.write('faults/migrator-migrate_from', ': >"$state"')
 }

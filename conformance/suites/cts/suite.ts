@@ -11,7 +11,7 @@ import { play } from '../services/play.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { settle } from './audit.ts'
 import { DrivenCluster } from './cluster.ts'
-import { allowMigration, configurationOf } from './configuration.ts'
+import { configurationOf, prepareAgents } from './configuration.ts'
 import { type Scenario, scenarios, shuffled, startAll } from './scenarios.ts'
 
 const suite = 'cts'
@@ -31,7 +31,7 @@ export async function cts(): Promise<SuiteResult> {
   async function run({ lab, stack, hosts }: Cluster): Promise<{ readonly fenced: typeof hosts }> {
     const c = new DrivenCluster(lab, stack, random(Number(MUSTER_SEED)))
     const end = performance.now() + 60_000 * Number(MUSTER_MINUTES)
-    allowMigration(lab)
+    prepareAgents(lab)
     await c.install(configurationOf(lab))
     await startAll(c)
     for (let round: string[] = []; performance.now() < end; ) {

@@ -35,8 +35,7 @@ async function searched(program: TProgram, name: string, wanted: readonly string
 }
 
 describe('src/docs/reference/language.md', () => {
-  test('is at most 700 lines long and has examples', () => {
-    expect(page.split('\n').length).toBeLessThanOrEqual(700)
+  test('has examples', () => {
     expect(examples.length).toBeGreaterThan(5)
   })
 

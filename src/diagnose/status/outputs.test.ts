@@ -67,6 +67,7 @@ test.each([
     [`${pair}  * data (ocf:heartbeat:Filesystem): Started [ alpha beta ]`],
     /^open: data is no clone, but is shown on alpha and beta/,
   ],
+  ['a fence device on two nodes', [`${pair}  * power (stonith:fence_ipmilan): Started [ alpha beta ]`], /^$/],
   [
     'an orphan',
     [`${pair}  * old (ocf:heartbeat:Dummy): ORPHANED Started beta`],

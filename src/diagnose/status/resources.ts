@@ -79,7 +79,9 @@ export function ailingTroubles(view: View): readonly Trouble[] {
       : []),
     ...view.instances.flatMap(one => {
       const meaning = `${one.resource} is no clone, but is shown${where(one)} at once. Unless it is migrating, it was also started outside the cluster, or its probes failed; if it really runs twice, its data is at risk.`
-      return !one.set && one.nodes.length > 1 && !/FAILED|blocked|ORPHANED/.test(one.words)
+      // A fence device has no data, and starts elsewhere before its lost node is fenced.
+      const isDevice = one.agent?.startsWith('stonith')
+      return !one.set && !isDevice && one.nodes.length > 1 && !/FAILED|blocked|ORPHANED/.test(one.words)
         ? trouble('open', one.at, meaning, 'see on those nodes whether it runs, and whether systemd starts it at boot')
         : []
     }),
