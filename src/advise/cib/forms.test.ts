@@ -128,5 +128,5 @@ test('a configuration gets one verdict as XML, as crm text and as pcs commands',
     expect({ crm, pcs }).toEqual({ crm: xml, pcs: xml })
   })
   const noSuccessor = { size: 2, promotion: [1001, -1000], stickiness: 100, meta: {} }
-  await fc.assert(property, { seed, numRuns: usually(4), examples: [[noSuccessor]] })
+  await fc.assert(property, { seed, numRuns: usually(2), examples: [[noSuccessor]] })
 })

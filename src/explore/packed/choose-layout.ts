@@ -101,7 +101,7 @@ function expectedStates(alike: readonly Locals[]): number {
   return Math.max(...alike.map(one => one.states.size)) * Math.max(1, ...declaredOverSeen)
 }
 
-/** Estimates the number of message bits. A kind of message that nobody has sent yet is taken to have as many as the others. */
+/** Estimates the number of message bits. A kind of message that no node has sent yet is taken to have as many as the others. */
 function expectedMessages({ locals }: Parts): number {
   const seenKinds = new Set<string>()
   let seen = 0

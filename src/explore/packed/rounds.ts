@@ -25,9 +25,12 @@ export interface SearchListener {
 /** The bounds on the number of states in a round. */
 export const round = { least: 1024, most: 16384 } as const
 
-/** Returns the size of the round that follows one of this size. It shrinks if a pass had more misses than could be noted. */
-export function nextRound(size: number, wasCrowded: boolean): number {
-  return wasCrowded ? Math.max(round.least, size / 2) : Math.min(round.most, size * 2)
+/**
+ * Returns the size of the round that follows one of this size. It shrinks if a pass had more misses than could be noted. It stays a small
+ * part of the states that are `expanded` so far, because a limit on states is tested only between rounds.
+ */
+export function nextRound(size: number, wasCrowded: boolean, expanded: number): number {
+  return Math.max(round.least, Math.min(round.most, wasCrowded ? size >>> 1 : size * 2, expanded >>> 5))
 }
 
 /** Expanding a state takes about as long as inserting this many successors, which is the unit of a team's work. */

@@ -32,7 +32,7 @@ export class Batches {
 
   next(from: number, end: number): Batch {
     let [to, rounds] = [from, 0]
-    for (let size = this.#size; rounds < this.#rounds && to < end; size = nextRound(size, false)) {
+    for (let size = this.#size; rounds < this.#rounds && to < end; size = nextRound(size, false, to)) {
       to = Math.min(end, to + size)
       rounds++
     }
@@ -45,8 +45,11 @@ export class Batches {
   }
 
   /** `mostMisses` is the largest number of cache misses in one pass. */
-  done({ to, rounds }: Batch, mostMisses: number): void {
-    for (let i = 0; i < rounds; i++) this.#size = nextRound(this.#size, mostMisses >= maxNotes)
+  done({ from, to, rounds }: Batch, mostMisses: number): void {
+    for (let expanded = from; expanded < to; ) {
+      expanded = Math.min(to, expanded + this.#size)
+      this.#size = nextRound(this.#size, mostMisses >= maxNotes, expanded)
+    }
     if (mostMisses > 0) [this.#rounds, this.#suspect] = [1, 0]
     else this.#rounds = to < this.#suspect ? Math.ceil(rounds / 2) : Math.min(this.#maxRounds, 2 * this.#rounds)
   }
