@@ -23,13 +23,17 @@ export function recoveryOf({ nameOf }: History, incident: Incident): string[] {
   if (!first) return []
   if (over.every(one => one.left === first.left && one.reached === first.reached))
     return [`${namesOf(over)} ${moveText(nameOf, first)}`]
-  return [`${namesOf(over)} started on ${listed([...new Set(over.map(one => nameOf(one.reached as Key)))].sort(), 4)}`]
+  // A node on which a resource ran only in between would read as its place now.
+  const latest = over.filter(one => !over.some(other => other.name === one.name && other.from >= one.until))
+  const nodes = listed([...new Set(latest.map(one => nameOf(one.reached as Key)))].sort(), 4)
+  return [`${namesOf(over)} ${latest.length < over.length ? 'last started' : 'started'} on ${nodes}`]
 }
 
 export function costsOf(account: Account, incident: Incident): string[] {
   const longest = longestFirst(incident)
   if (longest.length === 0) return withoutOutage(account, incident)
-  if (longest.length <= mostOutages) return longest.map(one => costText(account.history, one))
+  const isRepeated = longest.length > 1 && longest.every(one => one.reached && one.name === longest[0]?.name)
+  if (longest.length <= mostOutages && !isRepeated) return longest.map(one => costText(account.history, one))
   const [over, lasting] = [longest.filter(one => one.reached), longest.filter(one => !one.reached)]
   const [unknown, down] = [lasting.filter(one => one.mayBeShorter), lasting.filter(one => !one.mayBeShorter)]
   const bound = ({ from, until }: Outage): string =>
