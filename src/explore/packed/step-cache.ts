@@ -193,7 +193,6 @@ export class StepCache {
       if (!hashed.has(local, code)) hashed.set(local, code, this.#deliveryEntry(local, node, code))
       return
     }
-    if (!net && code >>> bits !== 0) throw new Overflow('inputs')
     const region = this.#regions.memo[node] as number
     const cell = (net ? local * this.#row : local << bits) + code
     if (this.#isEmpty(region, cell)) this.#set(region, cell, this.#deliveryEntry(local, node, code))
@@ -347,6 +346,9 @@ export class StepCache {
     const inboxes = this.#parts.inboxes[node] as Inboxes
     const locals = this.#parts.locals[node] as Locals
     const choices = inboxes.choices(inbox)
+    // A kernel would look up an input that does not fit into a row of steps in the next row, and might find another step there.
+    const inputBits = this.#regions.denseBits[node] ?? -1
+    if (inputBits >= 0 && choices.some(input => input >>> inputBits !== 0)) throw new Overflow('inputs')
     const isRemoved = removes(this.#features)
     const triples: number[] = []
     for (const input of choices)
