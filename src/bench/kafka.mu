@@ -151,4 +151,3 @@ model ThreeBrokers {
   always same: forall a, b in brokers: take(a.log, min(a.hw, b.hw)) == take(b.log, min(a.hw, b.hw))
   expect holds, distinct 2_654_344
 }
-
