@@ -30,7 +30,7 @@ function stage(ms = 600_000) {
 test('400 starts run four at a time', async () => {
   const { burst, counts } = stage(1_000)
   burst(400, 'start')
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(100_000)
   expect(counts).toEqual({ most: 4, done: 400 })
 })
 
