@@ -8,6 +8,8 @@ import type { System } from './system.ts'
 const intervalMs = 2000
 /** A smaller difference may be an error of the readings. */
 const leastChangeMs = 100
+/** The uptime has hundredths of a second, so two readings of a machine that was never suspended differ too. */
+const leastSuspensionMs = 50
 /** A time service corrects smaller errors in normal operation. */
 const leastStepMs = 1500
 
@@ -34,7 +36,8 @@ export function watchClock(
     const step = wall - after - offset
     offset += step
     if (Math.abs(step) < leastChangeMs) return
-    const slept = Math.max(0, suspended() - counted)
+    const uncounted = suspended() - counted
+    const slept = uncounted < leastSuspensionMs ? 0 : uncounted
     counted += slept
     if (Math.abs(step) >= leastStepMs) {
       const cause = slept >= leastStepMs ? ', because the machine was suspended' : ''

@@ -23,6 +23,8 @@ import { type Datagram, faultOn, type Machine, memberOf, type Process, type Worl
 export const epoch = Date.UTC(2026, 0, 1)
 /** The socket of a stopped process drops datagrams once this many callbacks are deferred. */
 const socketBuffer = 200
+/** Linux gives the uptime in hundredths of a second. */
+const uptimeStepMs = 10
 
 /** The operating system as one simulated process sees it. `peers`: the machine of each node that it sends to. */
 export function systemOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>): System {
@@ -36,7 +38,8 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
     clock,
     suspended: () => {
       const { stoodStill, rate } = process.machine
-      return stoodStill.suspended * rate
+      const now = clock.now()
+      return uptimeStepMs * Math.floor((now + stoodStill.suspended * rate) / uptimeStepMs) - now
     },
     files: filesOf(world, process, clock),
     memoryOf: folder => memoryOf(process, folder),
