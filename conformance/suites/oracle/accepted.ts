@@ -47,6 +47,18 @@ export const accepted: readonly Accepted[] = [
       differingActions(difference).every(one => isRestartedDependent(difference, one) || isUndone(difference, one)),
   },
   {
+    name: 'Pacemaker demotes an instance whose start has failed',
+    covers: difference => {
+      const all = differingActions(difference)
+      const counts = all.map(({ resource, host }) => `fail count of ${resource}#demote_0 on ${host}:`)
+      return (
+        all.length > 0 &&
+        all.every(({ ours, theirs }) => theirs.replace(/(?<=\bstart=\d+) demote=7\b/, '') === ours) &&
+        difference.lines.every(line => ['actions of', ...counts].some(start => line.startsWith(start)))
+      )
+    },
+  },
+  {
     name: 'Pacemaker does not count the first result of an ignored monitor',
     covers: difference =>
       onlyCounts(difference, (key, ours, theirs) => {

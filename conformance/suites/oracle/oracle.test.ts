@@ -76,6 +76,20 @@ test('no rule accepts a stop, demotion or fencing by Muster alone, or a service 
   )
 })
 
+test('a demotion that Muster lacks is accepted only if it follows a failed start, and finds the instance stopped', () => {
+  const accepts = (actions, count = 'p1#demote_0 on op3', placement = {}) =>
+    isAccepted('failing start', observation({ 'p1 on op3': 'demote stop start=1 stop' }, placement), {
+      ...observation({ 'p1 on op3': actions }),
+      failCounts: new Map([[count, '1']]),
+    })
+  const seen = 'demote stop start=1 demote=7 stop'
+  expect(accepts(seen)).toBe(true)
+  expect(accepts('demote stop start=1 demote stop')).toBe(false)
+  expect(accepts('demote demote=7 stop start=1 stop')).toBe(false)
+  expect(accepts(seen, 'p1#start_0 on op3')).toBe(false)
+  expect(accepts(seen, undefined, { 'p1 on op1': 'started' })).toBe(false)
+})
+
 const command = (kind, resource, ...words) => ({
   kind,
   do: 'command',
