@@ -267,6 +267,17 @@ describe('a restart', () => {
     )
   })
 
+  test.each([
+    ['fails', () => node.results.set('start web', Promise.resolve({ status: 0, code: 1 })), '60s'],
+    ['times out', slowStop, '1s'],
+  ])("that %s ends crm_resource with 124, as Pacemaker's does", async (_, arrange, timeout) => {
+    arrange()
+    const args = ['-r', 'web', '--restart', '--timeout', timeout]
+    expect(await node.resources.requests.tool({ do: 'tool', tool: 'crm_resource', args }, 0)).toMatchObject({
+      code: 124,
+    })
+  })
+
   test('enables the resource again when it times out', async () => {
     const before = await configuration()
     slowStop()

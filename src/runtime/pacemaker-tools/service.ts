@@ -48,9 +48,9 @@ export function withTools(
   }
 
   function checked(answer: Json | undefined): Json {
-    const { error, code } = answer as Partial<Refused>
+    const { error, code, incomplete } = answer as Partial<Refused>
     if (error === undefined) return answer as Json
-    if (code === 'timeout') throw new ToolError(exit.timeout, error)
+    if (code === 'timeout' || incomplete) throw new ToolError(exit.timeout, error)
     if (!controller().quorate) throw new ToolError(exit.noQuorum, error)
     if (code === 'stale') throw new ToolError(exit.old, error)
     // A validation error of a CIB begins with its line and column.

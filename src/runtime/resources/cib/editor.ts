@@ -28,7 +28,8 @@ import { shownEpochs } from './shown-epochs.ts'
 import { repeatedValueWarnings } from './unique-values.ts'
 
 /** `stale` repeats that code for released clients. */
-export type Refused = Failure & { readonly stale?: true }
+/** `incomplete`: a restart has not reached its end, which Pacemaker's tool would await until its timeout. */
+export type Refused = Failure & { readonly stale?: true; readonly incomplete?: true }
 export type EditResult =
   | { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] }
   | Refused

@@ -50,13 +50,18 @@ export async function restart(context: RestartContext, given: Placement, timeout
   if ('error' in stop) return stop
   if (unstopped.length > 0) {
     const why = isLeaving() ? 'this node is shutting down' : pending ? `timed out, ${pending}` : whyNot(unstopped)
-    return { error: `the restart of ${resource} was abandoned before it had stopped: ${why}. It is enabled again` }
+    const error = `the restart of ${resource} was abandoned before it had stopped: ${why}. It is enabled again`
+    return pending && !isLeaving() ? incomplete(error) : { error }
   }
   await until(context, deadline, () => isLeaving() || isIdle())
-  if (!isIdle()) return { error: `${resource} has stopped and is enabled again; still ${pendingText(status())}` }
+  if (!isIdle()) return incomplete(`${resource} has stopped and is enabled again; still ${pendingText(status())}`)
   const missing = members().filter(now => before.some(was => was.name === now.name && !isBack(was, now)))
   if (missing.length === 0) return { done: true }
-  return { error: `${resource} has stopped and is enabled again, but did not start: ${whyNot(missing)}` }
+  return incomplete(`${resource} has stopped and is enabled again, but did not start: ${whyNot(missing)}`)
+}
+
+function incomplete(error: string): Result {
+  return { error, incomplete: true }
 }
 
 function isBack(was: ResourceStatus, now: ResourceStatus): boolean {
