@@ -2,8 +2,13 @@
 
 import type { Exit } from '../../lab/command.ts'
 
-/** Returns the reason, if the differing `lines` after this command are accepted. `peer` is how Pacemaker's tool has ended. */
-export function acceptedAs(command: string, peer: Exit, lines: readonly string[]): string | undefined {
+/** Returns the reason, if the differing `lines` after this command are accepted. `peer` is how Pacemaker's tool has ended, in `state`. */
+export function acceptedAs(
+  command: string,
+  peer: Exit,
+  lines: readonly string[],
+  state: ReadonlySet<string>,
+): string | undefined {
   if (/--(?:ban|move|clear) -r each /.test(`${command} `) && lines.every(line => /cli-\w+-(?:each|all)\b/.test(line)))
     return 'a ban or move of a cloned primitive is one of its clone'
   if (peer.code === 108 && command.includes('<cluster_property_set id="cib-bootstrap-options">'))
@@ -15,5 +20,10 @@ export function acceptedAs(command: string, peer: Exit, lines: readonly string[]
     return 'only the first value in a group is deleted, as in Pacemaker 2.1.5'
   if (/ -P .* -v /.test(command) && isAll(/^-transient on /))
     return 'Pacemaker also sets the attributes that once matched a pattern, and were deleted'
+  const isBarred = [...state].some(line =>
+    /^nodes\/.*instance_attributes.* name=fail-count-one#.*=INFINITY$/.test(line),
+  )
+  if (isBarred && /--(?:ban|move) -r one\b/.test(command) && isAll(/^[+-]constraints\/rsc_location\[cli-\w+-one\b/))
+    return 'a permanent attribute that is named like a fail count moves no resource'
   return undefined
 }

@@ -18,7 +18,7 @@ export function randomSession(seed: number): Session {
   const r = random(seed)
   const draws = [crmAttribute, crmAttribute, crmResource, crmResource, placement, cibadmin, crmTicket, attrdUpdater]
   return {
-    name: `MUSTER_SEED=${seed}`,
+    name: `MUSTER_SCENARIOS=${seed}`,
     resources,
     commands: Array.from({ length: callsPerSession }, () => r.pick(draws)(r).filter(Boolean).join(' ')),
   }

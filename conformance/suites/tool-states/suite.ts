@@ -60,6 +60,13 @@ class Cluster {
     return stateOf((await this.tool('cibadmin', '-Q')).output)
   }
 
+  /** Where an earlier session has left the resources would decide their placement, and what their histories show. */
+  async begin(session: Session): Promise<void> {
+    if (!(await this.side.reset())) throw new Error(`${this.#driver.stack.name} keeps resources of the last session`)
+    await this.tool('cibadmin', '-R', '-o', 'configuration', '-X', configurationOf(session))
+    if (session.resources) await this.rest()
+  }
+
   async rest(): Promise<void> {
     for (let calm = 0, tries = 0; calm < 2 && tries < 100; tries++) {
       calm = (await this.#driver.stack.status(this.#host))?.idle ? calm + 1 : 0
@@ -76,9 +83,7 @@ export async function toolStates(): Promise<SuiteResult> {
   const obstacle =
     obstacleTo() ?? (existsSync(ctsCli) ? undefined : `${ctsCli} is missing: run conformance/lab/hosts/debian13`)
   if (obstacle !== undefined) return skipped(suite, obstacle)
-  const first = 100 * Number(process.env.MUSTER_SEED ?? 1)
-  const drawn = Array.from({ length: Number(process.env.MUSTER_ROUNDS ?? 25) }, (_, i) => randomSession(first + i))
-  const sessions = [...(process.env.MUSTER_SCENARIOS === 'random' ? [] : ctsSessions()), ...drawn]
+  const sessions = chosenSessions()
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-tools-'))
   const ours = new Cluster(path.join(folder, 'muster'), musterDriver(packageRoot()))
   const theirs = new Cluster(path.join(folder, 'pacemaker'), pacemakerDriver(13))
@@ -97,6 +102,13 @@ export async function toolStates(): Promise<SuiteResult> {
   return { suite, played, matched: played - failures.length, looks: played, failures, leftOut: [], told }
 }
 
+function chosenSessions(): readonly Session[] {
+  const { MUSTER_SEED = 1, MUSTER_ROUNDS = 25, MUSTER_SCENARIOS: named } = process.env
+  if (named && /^[\d,]+$/.test(named)) return named.split(',').map(one => randomSession(Number(one)))
+  const drawn = Array.from({ length: Number(MUSTER_ROUNDS) }, (_, i) => randomSession(100 * Number(MUSTER_SEED) + i))
+  return [...(named === 'random' ? [] : ctsSessions()), ...drawn]
+}
+
 function configurationOf({ resources }: Session): string {
   const nodes = [1, 2, 3].map(id => `<node id="${id}" uname="op${id}"/>`).join('')
   const fencing = '<nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>'
@@ -106,7 +118,7 @@ function configurationOf({ resources }: Session): string {
 
 async function play(session: Session, ours: Cluster, theirs: Cluster, { failures, endings }: Tally): Promise<void> {
   const onBoth = <T>(work: (one: Cluster) => Promise<T>): Promise<[T, T]> => Promise.all([work(ours), work(theirs)])
-  await onBoth(one => one.tool('cibadmin', '-R', '-o', 'configuration', '-X', configurationOf(session)))
+  await onBoth(one => one.begin(session))
   let before = await onBoth(one => one.state())
   for (const command of session.commands) {
     if (needsRest.test(command)) await onBoth(one => one.rest())
@@ -119,7 +131,7 @@ async function play(session: Session, ours: Cluster, theirs: Cluster, { failures
     let after = await onBoth(one => one.state())
     if (faultsIn(after).length > 0) after = await sleep(patienceMs).then(() => onBoth(one => one.state()))
     const lines = faultsIn(after)
-    const accepted = lines.length > 0 && acceptedAs(command, peer, lines)
+    const accepted = lines.length > 0 && acceptedAs(command, peer, lines, before[1])
     if (lines.length > 0 && !accepted)
       failures.push({
         name: `${session.name}: ${command}`,
