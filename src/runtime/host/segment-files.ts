@@ -3,6 +3,7 @@ import { type FileHandle, mkdir, open, readdir, rm, stat, statfs } from 'node:fs
 import path from 'node:path'
 import { constants, createGzip, type Gzip } from 'node:zlib'
 import { parseSegmentName, segmentName } from '../../trace/segments.ts'
+import { countGarbage } from './heap.ts'
 
 /** The files of one recording. All work runs in the thread pool. Calls must not overlap, and each rejects if the disk fails. */
 export interface SegmentFiles {
@@ -93,7 +94,10 @@ export function segmentFiles(folder: string, limit: () => number): SegmentFiles 
       const output: Buffer[] = []
       current = { file, handle, output, bytes: 0, gzip: createGzip().on('data', chunk => output.push(chunk)) }
     },
-    compress: text => new Promise(resolve => (current as Open).gzip.write(text, () => resolve())),
+    compress: async text => {
+      await new Promise<unknown>(resolve => (current as Open).gzip.write(text, resolve))
+      countGarbage(2 * text.length)
+    },
     flush: async sync => {
       const segment = current as Open
       await new Promise<void>(resolve => segment.gzip.flush(constants.Z_SYNC_FLUSH, resolve))

@@ -24,6 +24,8 @@ interface Batch {
 
 const flushMs = 1000
 const syncMs = 5000
+/** Compressing a batch makes two copies of its text. */
+const batchLength = 2 ** 18
 const segmentMs = 10 * 60_000
 const segmentLength = 16 * 2 ** 20
 /** A gap lasts at least this long, and longer if the state that ends it is large. */
@@ -82,7 +84,7 @@ export class TraceStore {
       return
     }
     const last = this.#batches.at(-1)
-    if (last) last.text += `${line}\n`
+    if (last && last.text.length < batchLength) last.text += `${line}\n`
     else this.#batches.push({ text: `${line}\n` })
     this.#backlog += line.length + 1
     if (this.#segment) this.#segment.length += line.length
@@ -153,7 +155,8 @@ export class TraceStore {
     const { files, clock } = this.#options
     const [batches, waiters, segment] = [this.#batches.splice(0), this.#waiters.splice(0), this.#segment]
     try {
-      for (const { header, text } of batches) {
+      for (let batch = batches.shift(); batch; batch = batches.shift()) {
+        const { header, text } = batch
         if (header) await files.begin(header.time).then(() => this.#compressHeader(header.pieces))
         await files.compress(withoutKeys(text))
         this.#backlog -= text.length
