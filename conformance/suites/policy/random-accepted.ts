@@ -1,12 +1,13 @@
 /*
  * The differences from crm_simulate 3.0.0 that `policy-random` accepts. Muster stops no more than Pacemaker in any, except what a mandatory
- * colocation forbids. The manual's page on the scheduler lists the same.
+ * constraint requires. The manual's page on the scheduler lists the same.
  */
 
 import { type Action, promoted } from '../../../gen/policy/state.ts'
 import { printXml, type Tag } from '../../../src/formats/cib/print-xml.ts'
 import { childrenOf, within } from '../../../src/formats/cib/xml.ts'
-import { rootOf } from './levels.ts'
+import { realActions } from './graphs.ts'
+import { differences, rootOf } from './levels.ts'
 import { type Comparison, compare } from './random-compare.ts'
 
 export interface AcceptedDifference {
@@ -61,6 +62,23 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
         line => /^-\w+_pre_notify_promote_0 /.test(line) && startsOf(found, line).every(one => !one.runnable),
       ),
   },
+  {
+    // The actions are the same, and Muster's order is the one that the constraint asks for.
+    name: 'Pacemaker does not wait for the stop of a cloned group that restarts',
+    recognises: found => found.lines.every(line => isAfterRestartOfClonedGroup(found, line)),
+  },
+  {
+    // Pacemaker breaks a mandatory ordering there. It does what Muster does once the ordering names the group.
+    name: 'Pacemaker does not restart what is ordered after a member of a group',
+    recognises: ({ input, ours, lines }, folder) => {
+      const found = compareEdited(input, withGroupsAsFirst(input), folder)
+      return (
+        lines.every(line => /^\+\w+_(?:stop|start|monitor)_\d+ \w+$/.test(line)) &&
+        found !== undefined &&
+        differences(realActions(found.theirs), realActions(ours)).length === 0
+      )
+    },
+  },
 ]
 
 /** The starts that Muster has planned for the resource which a differing line names. */
@@ -78,23 +96,40 @@ function stopsMore({ lines }: Comparison): boolean {
   return lines.some(line => /^\+(\w+_(stop|demote)_0|stonith) \w+$/.test(line) && !line.includes('_notify_'))
 }
 
-/** Whether the line is a start that only Muster has, of a member of a cloned group that both stop elsewhere. */
-function movesClonedGroup({ decision: { work }, theirs }: Comparison, line: string): boolean {
-  const name = /^\+(\w+)_start_0 \w+$/.exec(line)?.[1]
+function isInClonedGroup({ decision: { work } }: Comparison, name: string | undefined): boolean {
   const member = work.resources.items.find(one => one.name === name)
-  const group = work.resources.at(member?.parent ?? Number.NaN)
-  const isStopped = [...theirs.values()].some(one => one.name.startsWith(`${name}_stop_0`))
-  return member?.number != null && group?.sort === 'Group' && isStopped
+  return member?.number != null && work.resources.at(member.parent ?? Number.NaN)?.sort === 'Group'
+}
+
+function pacemakerHas({ theirs }: Comparison, action: string): boolean {
+  return [...theirs.values()].some(one => one.name.startsWith(action))
+}
+
+/** Whether the line is a start that only Muster has, of a member of a cloned group that both stop elsewhere. */
+function movesClonedGroup(found: Comparison, line: string): boolean {
+  const name = /^\+(\w+)_start_0 \w+$/.exec(line)?.[1]
+  return isInClonedGroup(found, name) && pacemakerHas(found, `${name}_stop_0`)
+}
+
+/** Whether the line is an order that only Muster has, after the stop of a member of a cloned group that starts there again. */
+function isAfterRestartOfClonedGroup(found: Comparison, line: string): boolean {
+  const [, name, node] = /^\+(\w+)_stop_0 (\w+) before /.exec(line) ?? []
+  return isInClonedGroup(found, name) && pacemakerHas(found, `${name}_start_0 ${node}`)
 }
 
 type Edit = (element: Tag) => Tag['attributes']
 
 /** Whether both schedulers agree on the CIB once each element has been edited. */
 function agrees(cib: string, edit: Edit, folder: string): boolean {
+  return compareEdited(cib, edit, folder)?.lines.length === 0
+}
+
+/** Returns `undefined` if the edit changes nothing. */
+function compareEdited(cib: string, edit: Edit, folder: string): Comparison | undefined {
   const edited = (one: Tag): Tag => ({ name: one.name, attributes: edit(one), children: one.children.map(edited) })
   const text = printXml(edited(rootOf(cib)))
   const found = text !== printXml(rootOf(cib)) && compare(text, [], folder)
-  return typeof found === 'object' && found.lines.length === 0
+  return typeof found === 'object' ? found : undefined
 }
 
 function withOtherIds(salt: number): Edit {
@@ -109,11 +144,23 @@ function withoutRoleAttribute({ attributes }: Tag): Tag['attributes'] {
   return isBetweenRoles ? { ...attributes, 'node-attribute': undefined } : attributes
 }
 
-function withGroupsForMembers(cib: string, hasPrimaries: boolean): Edit {
+type Id = Tag['attributes'][string]
+
+/** Maps the id of a member to that of its group. */
+function wholesIn(cib: string): (id: Id) => Id {
   const groups = childrenOf(within(rootOf(cib), 'configuration', 'resources'), 'group')
+  return id => groups.find(one => one.children.some(member => member.attributes.id === id))?.attributes.id ?? id
+}
+
+function withGroupsAsFirst(cib: string): Edit {
+  const whole = wholesIn(cib)
+  return ({ name, attributes }) =>
+    name === 'rsc_order' ? { ...attributes, first: whole(attributes.first) } : attributes
+}
+
+function withGroupsForMembers(cib: string, hasPrimaries: boolean): Edit {
+  const whole = wholesIn(cib)
   return ({ name, attributes }) => {
-    const whole = (id: Tag['attributes'][string]): Tag['attributes'][string] =>
-      groups.find(one => one.children.some(member => member.attributes.id === id))?.attributes.id ?? id
     if (name !== 'rsc_colocation') return attributes
     return {
       ...attributes,

@@ -62,9 +62,16 @@ export function addScoreRecursively(
 }
 
 /**
- * Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
- * or a cluster node that is offline or shutting down.
+ * The score of a node by itself: 0, or -INFINITY if it is a bundle node or a cluster node that is offline or shutting down.
  */
+export function ownScoreOf(work: SchedulerState, h: number): number {
+  const node = itemAt(work.hosts, h, '23:14')
+  return node.closed
+    ? negate(infinity)
+    : node.reach !== 'Member' || node.online && !node.shutdown ? 0 : negate(infinity)
+}
+
+/** Adds to one resource's score on one node. A node that was not yet allowed starts at its own score. */
 export function addNodeScore(
   work: SchedulerState,
   r: number,
@@ -73,21 +80,17 @@ export function addNodeScore(
   because: string,
 ): SchedulerState {
   let work2: SchedulerState = work
-  const before2 = itemAt(itemAt(work2.resources, r, '24:16').scores, h, '24:16')
-  const node = itemAt(work2.hosts, h, '25:14')
-  const usual: number = node.closed
-    ? negate(infinity)
-    : node.reach !== 'Member' || node.online && !node.shutdown ? 0 : negate(infinity)
-  const after = plus(before2 ?? usual, amount)
+  const before2 = itemAt(itemAt(work2.resources, r, '32:16').scores, h, '32:16')
+  const after = plus(before2 ?? ownScoreOf(work2, h), amount)
   if (before2 !== after) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '31:30'), {
-          scores: replaceAt(itemAt(work2.resources, r, '31:30').scores, h, after, '31:30'),
+        alter(itemAt(work2.resources, r, '34:30'), {
+          scores: replaceAt(itemAt(work2.resources, r, '34:30').scores, h, after, '34:30'),
         }),
-        '31:30',
+        '34:30',
       ),
     })
   }
@@ -114,7 +117,7 @@ export function replaceScores(
   scores: List<number | null>,
   because: string,
 ): SchedulerState {
-  const old = itemAt(given2.resources, r, '46:13').scores
+  const old = itemAt(given2.resources, r, '49:13').scores
   if (same(old, scores)) {
     return given2
   }
@@ -122,7 +125,7 @@ export function replaceScores(
     shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
   })
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '49:3'), { scores }), '49:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '52:3'), { scores }), '52:3'),
   })
   return work
 }
@@ -145,11 +148,11 @@ export function reasonsOf(work: SchedulerState, r: number): List<ScoreReason> {
           all = concat(
             all,
             new List<ScoreReason>(
-              indices(old).items.filter(h => itemAt(old, h, '64:19') !== itemAt(scores, h, '64:29')).map(
+              indices(old).items.filter(h => itemAt(old, h, '67:19') !== itemAt(scores, h, '67:29')).map(
                 h => ScoreReason$({
                   resource: r,
                   host: h,
-                  score: scoreDelta(itemAt(old, h, '62:65') ?? 0, itemAt(scores, h, '62:78') ?? 0),
+                  score: scoreDelta(itemAt(old, h, '65:65') ?? 0, itemAt(scores, h, '65:78') ?? 0),
                   because,
                 })
               ),
@@ -169,5 +172,5 @@ export function reasonsOf(work: SchedulerState, r: number): List<ScoreReason> {
 
 /** The contribution that changed a score from `old` to `score`. */
 export function scoreDelta(old: number, score: number): number {
-  return abs(score) >= infinity ? score : int(score - old, '73:86')
+  return abs(score) >= infinity ? score : int(score - old, '76:86')
 }

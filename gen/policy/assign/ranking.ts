@@ -4,6 +4,7 @@ import { concat, emptySet, given, indices, last, negate, size, sortBy, toSet } f
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
 import { rankedNodes } from '../../policy/assign/assignment.ts'
+import { ownScoreOf } from '../../policy/assign/node-scores.ts'
 import {
   type PropagationMode,
   anyNodeAllowed,
@@ -30,7 +31,7 @@ const PropagationMode$ = maker<PropagationMode>('upwards', 'active', 'gentle')
 export function allowedCurrentNode(work: SchedulerState, i: number): number | null {
   const h = activeNodeOf(work, i)
   if (h !== null) {
-    if ((itemAt(itemAt(work.resources, i, '13:17').scores, h, '13:17') ?? -1) >= 0) {
+    if ((itemAt(itemAt(work.resources, i, '14:17').scores, h, '14:17') ?? -1) >= 0) {
       return h
     }
   }
@@ -42,18 +43,18 @@ export function allowedCurrentNode(work: SchedulerState, i: number): number | nu
 export function didFail(work: SchedulerState, r: number): boolean {
   return nested(
     () => {
-      return itemAt(work.resources, r, '18:3').failed ||
-        itemAt(work.resources, r, '18:43').members.items.some(m => didFail(work, m))
+      return itemAt(work.resources, r, '19:3').failed ||
+        itemAt(work.resources, r, '19:43').members.items.some(m => didFail(work, m))
     },
-    '17:1',
+    '18:1',
   )
 }
 
 /** An unmanaged group lists its node once for each member. */
 export function activeCount(work: SchedulerState, i: number): number {
   return work.options.formerPlans
-    ? size(itemAt(work.resources, i, '22:41').active)
-    : size(toSet(itemAt(work.resources, i, '22:83').active))
+    ? size(itemAt(work.resources, i, '23:41').active)
+    : size(toSet(itemAt(work.resources, i, '23:83').active))
 }
 
 /**
@@ -67,7 +68,7 @@ export function sortedInstances(work: SchedulerState, instances: List<number>): 
       i => [
         Math.max(1, activeCount(work, i)),
         activeNodeOf(work, i) !== null && allowedCurrentNode(work, i) === null ? 1 : 0,
-        negate(itemAt(work.resources, i, '34:14').priority),
+        negate(itemAt(work.resources, i, '35:14').priority),
         instanceSortKey(work, i),
       ],
     ),
@@ -83,37 +84,39 @@ export function instanceSortKey(work: SchedulerState, i: number): List<number> {
   if (h === null) return List.of<number>(1)
   return List.of<number>(
     0,
-    available(itemAt(work.hosts, h, '44:20')) ? 0 : 1,
+    available(itemAt(work.hosts, h, '45:20')) ? 0 : 1,
     didFail(work, i) ? 1 : 0,
     negate(colocationScoreOn(work, i, h)),
-    itemAt(work.resources, i, '47:7').number ?? 0,
+    itemAt(work.resources, i, '48:7').number ?? 0,
   )
 }
 
 /**
  * The score that the colocations of `r` give to node `h`: both those in which it is the dependent (`thisWithColocations`) and those
- * in which it is the primary (`withThisColocations`).
+ * in which it is the primary (`withThisColocations`). They add to the node's own score, so an instance on a lost node ranks after one on a
+ * node in maintenance.
  */
 export function colocationScoreOn(work: SchedulerState, r: number, h: number): number {
+  const own: number = work.options.formerPlans ? 0 : ownScoreOf(work, h)
   if (size(thisWithColocations(work, r)) === 0 && size(withThisColocations(work, r)) === 0) {
-    return 0
+    return own
   }
   let scores: List<number | null> = new List<number | null>(
-    indices(work.hosts).items.map(other => other === h ? 0 : null),
+    indices(work.hosts).items.map(other => other === h ? own : null),
   )
   for (const i of thisWithColocations(work, r).items) {
-    const c = itemAt(work.colocations, i, '57:13')
+    const c = itemAt(work.colocations, i, '60:13')
     const mode = PropagationMode$({ upwards: false, active: false, gentle: false })
     scores = propagatedScores(work, c.primary, scores, c, weightOf(c.score), mode, emptySet<number>())
   }
   for (const i2 of withThisColocations(work, r).items) {
-    const c2 = itemAt(work.colocations, i2, '62:13')
+    const c2 = itemAt(work.colocations, i2, '65:13')
     if (influences(work, c2, r)) {
       const mode2 = PropagationMode$({ upwards: false, active: false, gentle: true })
       scores = propagatedScores(work, c2.dependent, scores, c2, weightOf(c2.score), mode2, emptySet<number>())
     }
   }
-  return itemAt(scores, h, '68:10') ?? 0
+  return itemAt(scores, h, '71:10') ?? 0
 }
 
 /** Sorts the top-level resources by priority, then by `resourceSortKey`. */
@@ -122,7 +125,7 @@ export function sortedResources(given2: SchedulerState): List<number> {
   return new List<number>(
     sortBy(
       given2.top.items,
-      r => [negate(itemAt(given2.resources, r, '74:36').priority), resourceSortKey(given2, r, nodes)],
+      r => [negate(itemAt(given2.resources, r, '77:36').priority), resourceSortKey(given2, r, nodes)],
     ),
   )
 }
@@ -132,12 +135,12 @@ export function sortedResources(given2: SchedulerState): List<number> {
  * having -INFINITY on its current node. The scores include those of the resource's primaries.
  */
 export function resourceSortKey(work: SchedulerState, r: number, nodes: List<number>): List<number> {
-  const representative: number = itemAt(work.resources, r, '81:27').sort === 'Group'
-    ? last(itemAt(work.resources, r, '81:72').members) ?? r
+  const representative: number = itemAt(work.resources, r, '84:27').sort === 'Group'
+    ? last(itemAt(work.resources, r, '84:72').members) ?? r
     : r
-  let scores: List<number | null> = itemAt(work.resources, representative, '82:16').scores
+  let scores: List<number | null> = itemAt(work.resources, representative, '85:16').scores
   for (const i of (anyNodeAllowed(work, scores) ? thisWithColocations(work, representative) : noIndices).items) {
-    const c = itemAt(work.colocations, i, '84:13')
+    const c = itemAt(work.colocations, i, '87:13')
     scores = propagatedScores(
       work,
       c.primary,
@@ -150,10 +153,10 @@ export function resourceSortKey(work: SchedulerState, r: number, nodes: List<num
   }
   const here: number = given(
     activeNodeOf(work, r),
-    it => it !== null ? negate(itemAt(scores, it, '96:18') ?? negate(infinity)) : infinity,
+    it => it !== null ? negate(itemAt(scores, it, '99:18') ?? negate(infinity)) : infinity,
   )
   return concat(
     List.of<number>(here),
-    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '99:22') ?? negate(infinity)))),
+    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '102:22') ?? negate(infinity)))),
   )
 }

@@ -11,6 +11,7 @@ import {
   type OrderingFlag,
   type SchedulerState,
   type Task,
+  noIndices,
   promoted,
   roleOf,
   started,
@@ -355,13 +356,20 @@ export function orderPair(
   )
 }
 
-/** Unassigns and stops an instance that has no partner for a mandatory interleaved ordering. */
+/**
+ * Unassigns and stops an instance that has no partner for a mandatory interleaved ordering. Its start becomes unrunnable, so
+ * the instances that were already paired with it are visited again.
+ */
 export function stopUnpairedInstance(given2: SchedulerState, i: number, next: number): SchedulerState {
-  const before2 = itemAt(given2.resources, i, '235:16').place
+  const before2 = itemAt(given2.resources, i, '236:16').place
   let work: SchedulerState = assignTo(given2, i, null, true, true)
   if (before2 !== null) {
+    const starts = work.options.formerPlans ? noIndices : findActions(work, i, taskKey('Start'), null)
     work = alter(work, {
-      moved: concat(concat(work.moved, findActions(work, i, taskKey('Stop'), null)), List.of<number>(next)),
+      moved: concat(
+        concat(concat(work.moved, starts), findActions(work, i, taskKey('Stop'), null)),
+        List.of<number>(next),
+      ),
     })
   }
   return work
@@ -375,8 +383,8 @@ export function applyFlag(
   flags: ActionFlags,
   flag: OrderingFlag,
 ): SchedulerState {
-  const a = itemAt(given2.actions, first2, '245:11')
-  const b = itemAt(given2.actions, next, '246:11')
+  const a = itemAt(given2.actions, first2, '247:11')
+  const b = itemAt(given2.actions, next, '248:11')
   if (flag === 'Implies') return b.optional && !flags.optional && !a.migratable
     ? makeRequired(given2, next, first2)
     : given2
@@ -395,14 +403,14 @@ export function applyFlag(
 }
 
 export function roleAt(work: SchedulerState, a: number): number {
-  const r = itemAt(work.actions, a, '265:54').resource
-  if (r !== null) return itemAt(work.resources, r, '266:14').role
+  const r = itemAt(work.actions, a, '267:54').resource
+  if (r !== null) return itemAt(work.resources, r, '268:14').role
   return unknown_
 }
 
 /** Makes `first` unmigratable if `next` is unmigratable. */
 export function propagateUnmigratable(work: SchedulerState, first2: number, next: number): SchedulerState {
-  return itemAt(work.actions, next, '272:6').migratable ? work : makeUnmigratable(work, first2, next)
+  return itemAt(work.actions, next, '274:6').migratable ? work : makeUnmigratable(work, first2, next)
 }
 
 /**
@@ -415,7 +423,7 @@ export function applyThenImpliesFirst(
   next: number,
   flags: ActionFlags,
 ): SchedulerState {
-  const b = itemAt(given2.actions, next, '277:11')
+  const b = itemAt(given2.actions, next, '279:11')
   if (b.optional) {
     return given2
   }
@@ -424,7 +432,7 @@ export function applyThenImpliesFirst(
 }
 
 export function applyUnmigratableThenBlocks(given2: SchedulerState, first2: number, next: number): SchedulerState {
-  const b = itemAt(given2.actions, next, '284:11')
+  const b = itemAt(given2.actions, next, '286:11')
   const work = b.migratable && b.runnable ? given2 : blockBy(given2, first2, next)
   return b.optional ? work : makeRequired(work, first2, next)
 }
@@ -432,11 +440,11 @@ export function applyUnmigratableThenBlocks(given2: SchedulerState, first2: numb
 /** Turns a pseudo-action into a real action. */
 export function clearPseudo(work: SchedulerState, a: number): SchedulerState {
   let work2: SchedulerState = work
-  if (!itemAt(work2.actions, a, '291:10').pseudo) {
+  if (!itemAt(work2.actions, a, '293:10').pseudo) {
     return work2
   }
   work2 = alter(work2, {
-    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '292:3'), { pseudo: false }), '292:3'),
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '294:3'), { pseudo: false }), '294:3'),
   })
   work2 = alter(work2, { moved: append(work2.moved, a) })
   return work2
@@ -448,17 +456,17 @@ export function clearPseudo(work: SchedulerState, a: number): SchedulerState {
  */
 export function applyIntermediateStop(work: SchedulerState, first2: number, next: number): SchedulerState {
   let work2: SchedulerState = work
-  const b = itemAt(work2.actions, next, '299:11')
-  const same2 = itemAt(work2.actions, first2, '300:14').resource === b.resource
-  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '302:16').managed : false)
+  const b = itemAt(work2.actions, next, '301:11')
+  const same2 = itemAt(work2.actions, first2, '302:14').resource === b.resource
+  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '304:16').managed : false)
   if (b.optional && (b.runnable || !managed || !same2)) {
     return work2
   }
-  if (itemAt(work2.actions, first2, '306:6').runnable || !b.optional) {
+  if (itemAt(work2.actions, first2, '308:6').runnable || !b.optional) {
     work2 = makeRequired(work2, first2, next)
   }
   work2 = propagateUnmigratable(work2, first2, next)
-  const a = itemAt(work2.actions, first2, '308:11')
+  const a = itemAt(work2.actions, first2, '310:11')
   work2 = !a.optional && !a.runnable ? blockBy(work2, next, first2) : work2
   return work2
 }
@@ -468,8 +476,8 @@ export function applyIntermediateStop(work: SchedulerState, first2: number, next
  * stopped, or started on that node, as `next` would leave it.
  */
 export function applyAsymmetric(given2: SchedulerState, first2: number, next: number): SchedulerState {
-  const b = itemAt(given2.actions, next, '315:11')
-  if (itemAt(given2.actions, first2, '316:6').runnable) {
+  const b = itemAt(given2.actions, next, '317:11')
+  if (itemAt(given2.actions, first2, '318:6').runnable) {
     return given2
   }
   const done2 = b.optional &&
@@ -481,7 +489,7 @@ export function applyAsymmetric(given2: SchedulerState, first2: number, next: nu
           : b.task === 'Stop' && roleOf(given2, it) === stopped ||
               b.task === 'Start' &&
                 roleOf(given2, it) >= started &&
-                same(itemAt(given2.resources, it, '323:73').active, oneOf(b.host)),
+                same(itemAt(given2.resources, it, '325:73').active, oneOf(b.host)),
     )
   return done2 ? given2 : blockBy(makeRequired(given2, next, first2), next, first2)
 }

@@ -18,16 +18,19 @@ fn addScoreRecursively(inout work: SchedulerState, r: int, node: int?, amount: i
   }
 }
 
-/// Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
-/// or a cluster node that is offline or shutting down.
-fn addNodeScore(inout work: SchedulerState, r: int, h: int, amount: int, because: text) {
-  let before = work.resources[r].scores[h]
+/// The score of a node by itself: 0, or -INFINITY if it is a bundle node or a cluster node that is offline or shutting down.
+fn ownScoreOf(work: SchedulerState, h: int): int {
   let node = work.nodes[h]
-  let usual =
+  return
     if node.isBundleNode then -infinity
     else if node.kind != ClusterMember or node.online and not node.shutdown then 0
     else -infinity
-  let after = plus(before ?? usual, amount)
+}
+
+/// Adds to one resource's score on one node. A node that was not yet allowed starts at its own score.
+fn addNodeScore(inout work: SchedulerState, r: int, h: int, amount: int, because: text) {
+  let before = work.resources[r].scores[h]
+  let after = plus(before ?? ownScoreOf(work, h), amount)
   if before != Some(after) { work.resources[r].scores[h] := Some(after) }
   if amount != 0 {
     work.scoreChanges := append(

@@ -5,6 +5,7 @@
 use policy/constraints/colocations: PropagationMode, anyNodeAllowed, withThisColocations, influences, propagatedScores,
   thisWithColocations
 use policy/assign/assignment: rankedNodes
+use policy/assign/node-scores: ownScoreOf
 use policy/scores: weightOf, infinity
 use policy/state: SchedulerState, available, activeNodeOf, noIndices
 
@@ -49,10 +50,12 @@ fn instanceSortKey(work: SchedulerState, i: int): list<int> = match allowedCurre
 }
 
 /// The score that the colocations of `r` give to node `h`: both those in which it is the dependent (`thisWithColocations`) and those
-/// in which it is the primary (`withThisColocations`).
+/// in which it is the primary (`withThisColocations`). They add to the node's own score, so an instance on a lost node ranks after one on a
+/// node in maintenance.
 fn colocationScoreOn(work: SchedulerState, r: int, h: int): int {
-  if thisWithColocations(work, r) == [] and withThisColocations(work, r) == [] { return 0 }
-  var scores: list<int?> = [if other == h then Some(0) else None for other in indices(work.nodes)]
+  let own = if work.options.formerPlans then 0 else ownScoreOf(work, h)
+  if thisWithColocations(work, r) == [] and withThisColocations(work, r) == [] { return own }
+  var scores: list<int?> = [if other == h then Some(own) else None for other in indices(work.nodes)]
   for i in thisWithColocations(work, r) {
     let c = work.colocations[i]
     let mode = PropagationMode(towardsPrimary: false, keepsAllowedNode: false, nonNegative: false)

@@ -11,7 +11,7 @@ use policy/graph/collective-flags: ActionFlags, effectiveFlags, ownTask
 use policy/assign/assignment: compatibleInstance, assignTo
 use policy/unpack/replicas: instancesIn
 use policy/unpack/resources: interleaved
-use policy/state: OrderingFlag, Task, SchedulerState, promoted, roleOf, started, stopped, unknown
+use policy/state: OrderingFlag, Task, SchedulerState, noIndices, promoted, roleOf, started, stopped, unknown
 
 /// The flags that can change an action, in the order in which they are applied.
 const propagatingFlags: list<OrderingFlag> = [
@@ -230,12 +230,14 @@ fn orderPair(given: SchedulerState, a: int, b: int, node: int?, orderFlag: Order
   return propagateFlag(effective.work, a, b, node, effective.flags, orderFlag)
 }
 
-/// Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
+/// Unassigns and stops an instance that has no partner for a mandatory interleaved ordering. Its start becomes unrunnable, so
+/// the instances that were already paired with it are visited again.
 fn stopUnpairedInstance(given: SchedulerState, i: int, next: int): SchedulerState {
   let before = given.resources[i].assignedNode
   var work = assignTo(given, i, None, true, true)
   if before != None {
-    work.changedActions := work.changedActions + findActions(work, i, taskKey(Stop), None) + [next]
+    let starts = if work.options.formerPlans then noIndices else findActions(work, i, taskKey(Start), None)
+    work.changedActions := work.changedActions + starts + findActions(work, i, taskKey(Stop), None) + [next]
   }
   return work
 }
