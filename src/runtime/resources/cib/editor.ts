@@ -27,8 +27,7 @@ import { reloadsBetween } from './reloads.ts'
 import { shownEpochs } from './shown-epochs.ts'
 import { repeatedValueWarnings } from './unique-values.ts'
 
-/** `stale` repeats that code for released clients. */
-/** `incomplete`: a restart has not reached its end, which Pacemaker's tool would await until its timeout. */
+/** `stale` repeats that code for released clients. `incomplete` marks a restart for which Pacemaker's tool would wait until its timeout. */
 export type Refused = Failure & { readonly stale?: true; readonly incomplete?: true }
 export type EditResult =
   | { readonly done: true; readonly epoch: number; readonly warnings?: readonly string[] }
