@@ -78,8 +78,9 @@ async function scenarios(folder: string): Promise<Played> {
   }
 }
 
+/** If `node_modules` is a symbolic link, the tests of commands fail to load commander. */
 const todaysTree = `(cd "$1"; git ls-files -z --cached --others --exclude-standard | tar -c --null -T - --ignore-failed-read) | tar -x
-  ln -s "$1/node_modules" .
+  cp -al "$1/node_modules/." node_modules || cp -af "$1/node_modules/." node_modules
   git init -q; git fetch -q "$1" HEAD; git reset -q FETCH_HEAD`
 
 interface TestReport {
@@ -109,11 +110,13 @@ async function commands(folder: string): Promise<Played> {
   return { count: report.numTotalTests, failures }
 }
 
+/** The checker is a part of the product, so it stays today's. */
 async function live(folder: string): Promise<Played> {
   await script(
     folder,
     `${todaysTree}
-    rm -r conformance; old 'conformance/*'; npm run build >/dev/null
+    mv conformance today; old 'conformance/*'; cp -r today/checker conformance; rm -r today
+    npm run build >/dev/null
     node dist/conformance/main.js --daemons --json >report.json || true`,
   )
   const { suites } = JSON.parse(readFileSync(path.join(folder, 'report.json'), 'utf8')) as { suites: SuiteResult[] }
