@@ -162,6 +162,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Unskipped: () => import('./satellite/models/fleet.ts').then(one => one.Unskipped),
   OldSessions: () => import('./satellite/models/late-messages.ts').then(one => one.OldSessions),
   UsefulRetries: () => import('./satellite/models/lone-parent.ts').then(one => one.UsefulRetries),
+  OnThisRing: () => import('./satellite/models/lost-history.ts').then(one => one.OnThisRing),
   Order: () => import('./satellite/models/satellite.ts').then(one => one.Order),
   OrderPort: () => import('./satellite/models/satellite.ts').then(one => one.OrderPort),
   SatelliteTalker: () => import('./satellite/models/satellite.ts').then(one => one.SatelliteTalker),

@@ -246,6 +246,15 @@ export function isFor(event: LogEvent, satellite: NodeId): boolean {
   return joiner === satellite
 }
 
+/** Whether the event is a message that the satellite has sent. */
+export function isSentBy(event: LogEvent, satellite: NodeId): boolean {
+  if (event.kind === 'Said') {
+    const { from: from2, number: number2 } = event
+    return from2 === satellite && number2 > 0
+  }
+  return false
+}
+
 // The serialised names, for programs that import them.
 export type News = LogEvent
 export const NewsShape = LogEventShape

@@ -58,6 +58,7 @@ import {
   groupsOf,
   isFor,
   isRelayed,
+  isSentBy,
   nodesIn,
   processesIn,
   processesOf,
@@ -131,6 +132,8 @@ import {
   SatellitesReloadedShape,
   type SatellitesSteered,
   SatellitesSteeredShape,
+  type SentEarlier,
+  SentEarlierShape,
   type SequenceNumber,
   SequenceNumberShape,
   type SessionRefused,
@@ -350,6 +353,8 @@ export interface ParentState {
    * The local votequorum's verdict. Decisions use `quorum()` instead, which holds if every parent has reported quorum.
    */
   readonly quorate: boolean
+  /** So many votes are a quorum, or leave the others without one. */
+  readonly blockingVotes: number
   /** Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began. */
   readonly round: number
   /** The value of `config.parents` in this parent's report, or `None` if it has not reported in this round. */
@@ -360,6 +365,8 @@ export interface ParentState {
   /** legacyParents */ readonly older: SortedSet<NodeId>
   /** The latest sequence number at which this parent had the complete state of a quorate ring. */
   readonly at: SequenceNumber
+  /** The members of that ring. */
+  readonly membersAt: SortedSet<NodeId>
   /** The table is still as it was at `at`. The loss of quorum makes this false. */
   readonly intact: boolean
   /**
@@ -469,11 +476,13 @@ function fresh({ config, self }: ParentGiven): ParentState {
     straggling: false,
     lead: 0,
     quorate: false,
+    blockingVotes: 1,
     round: 0,
     offered: null,
     reports: emptyMap<NodeId, SyncReport>(),
     older: emptySet<NodeId>(),
     at: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
+    membersAt: emptySet<NodeId>(),
     intact: false,
     came: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
     lapsed: null,
@@ -525,11 +534,13 @@ function copy(state: ParentState): Open<ParentState> {
     straggling: state.straggling,
     lead: state.lead,
     quorate: state.quorate,
+    blockingVotes: state.blockingVotes,
     round: state.round,
     offered: state.offered,
     reports: state.reports,
     older: state.older,
     at: state.at,
+    membersAt: state.membersAt,
     intact: state.intact,
     came: state.came,
     lapsed: state.lapsed,
@@ -656,6 +667,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
       .with('Idle', () => (x, { body }) => onSteerSatellitesInIdle(x, body as SteerSatellites))
       .exhaustive())
     .with('Owes', () => (x, { body, from }) => onOutboxReport(x, body as OutboxReport, from))
+    .with('SentEarlier', () => (x, { body, from }) => onSentEarlier(x, body as SentEarlier, from))
     .with('Welcome', () => (x, { body, from }) => onWelcome(x, body as Welcome, from))
     .with('Up', () => (x, { body, from }) => onUpstream(x, body as Upstream, from))
     .with('Leaving', () => (x, { from }) => onLeaving(x, from))
@@ -671,7 +683,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
  */
 function onStalled(x: ParentWork): void {
   const { state } = x
-  state.pending = x.wrote(167, emptySet<NodeId>())
+  state.pending = x.wrote(168, emptySet<NodeId>())
   claimBatch(x)
 }
 
@@ -691,36 +703,36 @@ function onRetryTimer(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, 'spec/satellite/parent/ownership.mu:190:27') +
-        int(config.retries * (thorough ? 1 : size(state.capacity)), 'spec/satellite/parent/ownership.mu:190:47'),
-      'spec/satellite/parent/ownership.mu:190:27',
+      int(4 * state.found, 'spec/satellite/parent/ownership.mu:192:27') +
+        int(config.retries * (thorough ? 1 : size(state.capacity)), 'spec/satellite/parent/ownership.mu:192:47'),
+      'spec/satellite/parent/ownership.mu:192:27',
     ),
   )
-  state.found = x.wrote(168, 0)
-  if (!x.asked(169, size(absent) > 0)) return x.refuse(169) // no satellite is absent
+  state.found = x.wrote(169, 0)
+  if (!x.asked(170, size(absent) > 0)) return x.refuse(170) // no satellite is absent
   x.arm(retryTimer, 5000)
   // no parent has free capacity
-  if (!x.asked(170, size(withFreeCapacity(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(170)
+  if (!x.asked(171, size(withFreeCapacity(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(171)
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
   state.cursor = x.wrote(
-    171,
+    172,
     size(ahead) > most
       ? itemAt(
           ahead,
-          int(most - 1, 'spec/satellite/parent/ownership.mu:196:53'),
-          'spec/satellite/parent/ownership.mu:196:47',
+          int(most - 1, 'spec/satellite/parent/ownership.mu:198:53'),
+          'spec/satellite/parent/ownership.mu:198:47',
         )
       : null,
   )
-  if (x.asked(172, size(absent) > config.retries && state.cursor === null)) {
+  if (x.asked(173, size(absent) > config.retries && state.cursor === null)) {
     state.sweep = x.wrote(
-      173,
+      174,
       mod(
-        int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:197:69'),
+        int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:199:69'),
         4,
-        'spec/satellite/parent/ownership.mu:197:68',
+        'spec/satellite/parent/ownership.mu:199:68',
       ),
     )
   }
@@ -736,26 +748,26 @@ function onRetryTimer(x: ParentWork): void {
  */
 function onTransitional(x: ParentWork, { members: survivors }: Transitional): void {
   const { state } = x
-  state.alike = x.wrote(174, size(state.alike) === 0 ? survivors : intersect(state.alike, survivors))
-  state.part = x.wrote(175, first(state.alike))
-  state.ending = x.wrote(176, true)
+  state.alike = x.wrote(175, size(state.alike) === 0 ? survivors : intersect(state.alike, survivors))
+  state.part = x.wrote(176, first(state.alike))
+  state.ending = x.wrote(177, true)
 }
 
 /** spec/satellite/parent/sync.mu */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
-  state.straggling = x.wrote(177, now)
+  state.straggling = x.wrote(178, now)
 }
 
 /** A new ring is installed, and the state exchange begins. (spec/satellite/parent/sync.mu) */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
-  state.ring = x.wrote(178, installed)
-  state.members = x.wrote(179, all)
-  state.index = x.wrote(180, unsynchronised)
-  state.ending = x.wrote(181, false)
-  state.listed = x.wrote(182, emptyMap<NodeId, SortedSet<GroupPid>>())
-  state.older = x.wrote(183, emptySet<NodeId>())
+  state.ring = x.wrote(179, installed)
+  state.members = x.wrote(180, all)
+  state.index = x.wrote(181, unsynchronised)
+  state.ending = x.wrote(182, false)
+  state.listed = x.wrote(183, emptyMap<NodeId, SortedSet<GroupPid>>())
+  state.older = x.wrote(184, emptySet<NodeId>())
   beginSync(x)
 }
 
@@ -765,17 +777,24 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
  */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(184, same(done2, state.ring))) return x.refuse(184) // the message belongs to an earlier ring
-  state.round = x.wrote(185, 0)
+  if (!x.asked(185, same(done2, state.ring))) return x.refuse(185) // the message belongs to an earlier ring
+  state.round = x.wrote(186, 0)
   sendReport(x)
 }
 
 /** spec/satellite/parent/sync.mu */
-function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
+function onQuorumChanged(x: ParentWork, { quorate: now, quorum: needed, expected }: QuorumChanged): void {
   const { state } = x
-  if (!x.asked(186, now !== state.quorate)) return x.refuse(186) // the quorum state is unchanged
-  state.quorate = x.wrote(187, now)
-  if (x.asked(188, state.offered !== null)) {
+  state.blockingVotes = x.wrote(
+    187,
+    Math.min(
+      needed,
+      int(int(expected - needed, 'spec/satellite/parent/sync.mu:75:34') + 1, 'spec/satellite/parent/sync.mu:75:34'),
+    ),
+  )
+  if (!x.asked(188, now !== state.quorate)) return x.refuse(188) // the quorum state is unchanged
+  state.quorate = x.wrote(189, now)
+  if (x.asked(190, state.offered !== null)) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: ParentQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
@@ -790,7 +809,7 @@ function onGrace(x: ParentWork): void {
     reconcileProcesses(x, s, emptySet<GroupPid>())
   }
   state.known = x.wrote(
-    189,
+    191,
     mapValues(state.known, k => alter(k, { tried: emptySet<NodeId>(), own: emptySet<GroupPid>(), gone: true })),
   )
   recordGap(x)
@@ -799,41 +818,41 @@ function onGrace(x: ParentWork): void {
 /** Collects the reports and the table of the state exchange. */
 function onParentDeliverInWaiting(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { state } = x
-  if (!x.asked(190, !uneven(x))) return x.refuse(190) // the message belongs to an earlier ring
-  state.index = x.wrote(191, int(state.index + 1, '219:14'))
+  if (!x.asked(192, !uneven(x))) return x.refuse(192) // the message belongs to an earlier ring
+  state.index = x.wrote(193, int(state.index + 1, '223:14'))
   if (content.kind === 'Brings') {
     const { ring: theirs, round: since, stance: summary } = content
     // the report belongs to an earlier round, or is not needed
-    if (!x.asked(192, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(192)
-    if (x.asked(193, size(state.reports) === 0)) {
+    if (!x.asked(194, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(194)
+    if (x.asked(195, size(state.reports) === 0)) {
       state.awaited = x.wrote(
-        194,
+        196,
         size(summary.parents) === 0 ? state.members : intersect(state.members, summary.parents),
       )
     }
-    state.reports = x.wrote(195, put(state.reports, from2, summary))
+    state.reports = x.wrote(197, put(state.reports, from2, summary))
     compareReports(x)
   } else if (content.kind === 'Knows') {
     const { ring: theirs2, round: since2, part: some, complete } = content
     // the message belongs to an earlier round
     if (!x.asked(
-      196,
+      198,
       same(theirs2, state.ring) && since2 === state.round && state.source === from2,
-    )) return x.refuse(196)
+    )) return x.refuse(198)
     state.incoming = x.wrote(
-      197,
+      199,
       alter(some, {
         known: merge(state.incoming.known, some.known),
         prefers: merge(state.incoming.prefers, some.prefers),
       }),
     )
-    if (x.asked(198, complete)) {
-      finishSync(x, valueAt(state.reports, from2, '233:34'), state.incoming)
+    if (x.asked(200, complete)) {
+      finishSync(x, valueAt(state.reports, from2, '237:34'), state.incoming)
     }
   } else if (content.kind === 'Standing') {
     const { ring: theirs3, report } = content
     answerLegacyReport(x, theirs3, report, from2)
-    if (x.asked(199, state.source === null)) {
+    if (x.asked(201, state.source === null)) {
       compareReports(x)
     }
   } else if (content.kind === 'HasQuorum') {
@@ -847,12 +866,12 @@ function onParentDeliverInWaiting(x: ParentWork, { word: content, from: from2 }:
 /** Without quorum, only the messages that can restart the state exchange are applied. */
 function onParentDeliverInIdle(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { state } = x
-  if (!x.asked(200, !uneven(x))) return x.refuse(200) // the message belongs to an earlier ring
-  state.index = x.wrote(201, int(state.index + 1, '249:14'))
+  if (!x.asked(202, !uneven(x))) return x.refuse(202) // the message belongs to an earlier ring
+  state.index = x.wrote(203, int(state.index + 1, '253:14'))
   if (content.kind === 'HasQuorum') {
     const { quorate: now } = content
     updateQuorum(x, from2, now)
-    if (x.asked(202, quorum(x))) {
+    if (x.asked(204, quorum(x))) {
       restartSync(x)
     }
   } else if (content.kind === 'Regroup') {
@@ -868,9 +887,9 @@ function onParentDeliverInIdle(x: ParentWork, { word: content, from: from2 }: Pa
 /** The replicated state machine: every parent applies each message at the same sequence number. */
 function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { self, state } = x
-  if (!x.asked(203, !uneven(x))) return x.refuse(203) // the message belongs to an earlier ring
-  state.index = x.wrote(204, int(state.index + 1, '265:14'))
-  state.at = x.wrote(205, here(x))
+  if (!x.asked(205, !uneven(x))) return x.refuse(205) // the message belongs to an earlier ring
+  state.index = x.wrote(206, int(state.index + 1, '269:14'))
+  state.at = x.wrote(207, here(x))
   matched: {
     if (content.kind === 'Says') {
       const { satellite: s, life: incarnation, saying: numbered } = content
@@ -886,24 +905,24 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Binds') {
       const { satellite: s3, bond: epoch, arrival: handshake } = content
-      if (x.asked(206, same(ownerOf(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond: epoch })))) {
+      if (x.asked(208, same(ownerOf(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond: epoch })))) {
         applyBind(x, s3, from2, epoch, handshake)
         break matched
       }
     }
     if (content.kind === 'Unbind') {
       const { satellite: s4, bond: epoch2 } = content
-      if (x.asked(207, isOwner(x, from2, s4, epoch2))) {
-        if (x.asked(208, ownerOf(x, s4).kind === 'Held')) {
+      if (x.asked(209, isOwner(x, from2, s4, epoch2))) {
+        if (x.asked(210, ownerOf(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
         state.known = x.wrote(
-          209,
+          211,
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '278:9'), {
-              tried: union(valueAt(state.known, s4, '278:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '282:9'), {
+              tried: union(valueAt(state.known, s4, '282:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -914,11 +933,11 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Parts') {
       const { satellite: s5, bond: epoch3 } = content
-      if (x.asked(210, isOwner(x, from2, s5, epoch3))) {
+      if (x.asked(212, isOwner(x, from2, s5, epoch3))) {
         unassign(x, s5)
         state.known = x.wrote(
-          211,
-          put(state.known, s5, alter(valueAt(state.known, s5, '284:21'), { tried: state.members, gone: true })),
+          213,
+          put(state.known, s5, alter(valueAt(state.known, s5, '288:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -927,7 +946,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Overtakes') {
       const { satellite: s6, bond: epoch4, reached } = content
-      if (x.asked(212, isOwner(x, from2, s6, epoch4) && state.part === null)) {
+      if (x.asked(214, isOwner(x, from2, s6, epoch4) && state.part === null)) {
         raiseRingOffset(x, s6, reached)
         break matched
       }
@@ -944,7 +963,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       for (const [s8, parents] of pairs(theirs)) {
         addSatellite(x, s8, parents)
       }
-      if (x.asked(213, from2 === self)) {
+      if (x.asked(215, from2 === self)) {
         correctAnnouncement(x, setOf<NodeId>(theirs.keys.filter(s9 => get(state.configured, s9) === null)))
       }
       break matched
@@ -954,7 +973,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       for (const s10 of satellites3.items) {
         removeSatellite(x, s10)
       }
-      if (x.asked(214, from2 === self)) {
+      if (x.asked(216, from2 === self)) {
         correctAnnouncement(x, only(satellites3, s11 => get(state.configured, s11) !== null))
       }
       break matched
@@ -967,7 +986,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     if (content.kind === 'HasQuorum') {
       const { quorate: now } = content
       updateQuorum(x, from2, now)
-      if (x.asked(215, !quorum(x))) {
+      if (x.asked(217, !quorum(x))) {
         enterIdle(x)
       }
       break matched
@@ -986,7 +1005,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       break matched
     }
   }
-  if (x.asked(216, state.intact && !same(content, RestartSync$({ kind: 'Regroup' })))) {
+  if (x.asked(218, state.intact && !same(content, RestartSync$({ kind: 'Regroup' })))) {
     claimBatch(x)
   }
 }
@@ -998,15 +1017,15 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(217, has(state.members, from2))) return x.refuse(217)
+  if (!x.asked(219, has(state.members, from2))) return x.refuse(219)
   trackProcesses(x, payload, from2)
-  if (!x.asked(218, isRelayed(payload))) return x.refuse(218) // the payload is not relayed to satellites
-  if (x.asked(219, uneven(x))) {
+  if (!x.asked(220, isRelayed(payload))) return x.refuse(220) // the payload is not relayed to satellites
+  if (x.asked(221, uneven(x))) {
     skipPartialDelivery(x, payload, from2)
     return
   }
-  state.index = x.wrote(220, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:67:14'))
-  if (!x.asked(221, reachesSatellite(x, payload, from2))) return x.refuse(221) // no satellite is a recipient
+  state.index = x.wrote(222, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:70:14'))
+  if (!x.asked(223, reachesSatellite(x, payload, from2))) return x.refuse(223) // no satellite is a recipient
   appendEntry(
     x,
     Entry$({
@@ -1027,12 +1046,12 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(222, has(state.members, from2))) return x.refuse(222)
+  if (!x.asked(224, has(state.members, from2))) return x.refuse(224)
   trackProcesses(x, payload, from2)
-  if (!x.asked(223, isRelayed(payload))) return x.refuse(223) // the payload is not relayed to satellites
+  if (!x.asked(225, isRelayed(payload))) return x.refuse(225) // the payload is not relayed to satellites
   const recipients = audience(x, payload, from2)
-  if (!x.asked(224, !subset(recipients, state.members))) return x.refuse(224) // no satellite is a recipient
-  if (x.asked(225, uneven(x))) {
+  if (!x.asked(226, !subset(recipients, state.members))) return x.refuse(226) // no satellite is a recipient
+  if (x.asked(227, uneven(x))) {
     skipPartialDelivery(x, payload, from2)
   } else {
     logAndForward(
@@ -1047,13 +1066,13 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(226, has(state.members, from2))) return x.refuse(226)
+  if (!x.asked(228, has(state.members, from2))) return x.refuse(228)
   trackProcesses(x, payload, from2)
-  if (!x.asked(227, isRelayed(payload))) return x.refuse(227) // the payload is not relayed to satellites
-  if (x.asked(228, !uneven(x))) {
-    state.index = x.wrote(229, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:95:32'))
+  if (!x.asked(229, isRelayed(payload))) return x.refuse(229) // the payload is not relayed to satellites
+  if (x.asked(230, !uneven(x))) {
+    state.index = x.wrote(231, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:98:32'))
   }
-  if (!x.asked(230, reachesSatellite(x, payload, from2))) return x.refuse(230) // no satellite is a recipient
+  if (!x.asked(232, reachesSatellite(x, payload, from2))) return x.refuse(232) // no satellite is a recipient
   recordGap(x)
 }
 
@@ -1063,9 +1082,9 @@ function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(231, service === 2)) return x.refuse(231) // another service is synchronising
+  if (!x.asked(233, service === 2)) return x.refuse(233) // another service is synchronising
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(232, size(k.own) !== 0)) {
+    if (x.asked(234, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
@@ -1077,10 +1096,10 @@ function onTurn(x: ParentWork, { service }: Turn): void {
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(233, service === 2)) return x.refuse(233) // another service has synchronised
+  if (!x.asked(235, service === 2)) return x.refuse(235) // another service has synchronised
   const ringNodes = union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed))
   for (const n of ringNodes.items) {
-    state.directory = x.wrote(234, withProcesses(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(236, withProcesses(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
@@ -1099,7 +1118,7 @@ function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: Satellites
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   updateConfigured(x, satellites)
-  if (x.asked(235, !same(state.offered, config.parents))) {
+  if (x.asked(237, !same(state.offered, config.parents))) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RestartSync$({ kind: 'Regroup' }) }))
   }
 }
@@ -1107,7 +1126,7 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
 /** spec/satellite/parent/commands.mu */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering: command }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(236, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(238, union(state.requests, setOf<number>([request])))
   x.emit(ParentMulticast$({ kind: 'Tell', word: ParentCommand$({ kind: 'Steers', request, steering: command }) }))
 }
 
@@ -1135,16 +1154,46 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
 function onOutboxReport(x: ParentWork, { debt: outbox }: OutboxReport, peer: NodeId): void {
   const { state } = x
   // no handshake with the satellite is in progress
-  if (!x.asked(237, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(237)
+  if (!x.asked(239, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(239)
   state.sessions = x.wrote(
-    238,
+    240,
     put(
       state.sessions,
       peer,
       alter(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:12:5'), { debt: outbox }),
     ),
   )
-  state.stamping = x.wrote(239, union(state.stamping, setOf<NodeId>([peer])))
+  state.stamping = x.wrote(241, union(state.stamping, setOf<NodeId>([peer])))
+}
+
+/**
+ * If the table has forgotten the satellite, a ring that it knows nothing of may have delivered these messages. Delivering them here
+ * would give them a second place in the order, so they count as delivered. Like those of a node on another ring, they reach only
+ * their sender, and the groups see it leave and join. (spec/satellite/parent/sessions.mu)
+ */
+function onSentEarlier(x: ParentWork, { upTo }: SentEarlier, peer: NodeId): void {
+  const { state } = x
+  // no handshake with the satellite is in progress
+  if (!x.asked(242, get(state.sessions, peer) !== null)) return x.refuse(242)
+  const session = get(state.sessions, peer)
+  if (session !== null) {
+    if (!x.asked(243, session.debt !== null)) return x.refuse(243) // no handshake with the satellite is in progress
+    const outbox = session.debt
+    if (outbox !== null) {
+      // the table counts the satellite's messages
+      if (!x.asked(244, !same((get(state.known, peer) ?? newEntry()).born, outbox.born))) return x.refuse(244)
+      state.sessions = x.wrote(
+        245,
+        put(
+          state.sessions,
+          peer,
+          alter(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:24:5'), {
+            debt: alter(outbox, { settled: upTo }),
+          }),
+        ),
+      )
+    } else {}
+  } else {}
 }
 
 /**
@@ -1158,12 +1207,12 @@ function onWelcome(
 ): void {
   const { state } = x
   // the message belongs to an earlier session
-  if (!x.asked(240, get(state.sessions, peer) !== null)) return x.refuse(240)
+  if (!x.asked(246, get(state.sessions, peer) !== null)) return x.refuse(246)
   const session = get(state.sessions, peer)
   if (session !== null) {
-    if (!x.asked(241, same(session.bond, epoch))) return x.refuse(241) // the message belongs to an earlier session
+    if (!x.asked(247, same(session.bond, epoch))) return x.refuse(247) // the message belongs to an earlier session
     state.sessions = x.wrote(
-      242,
+      248,
       put(state.sessions, peer, alter(session, { life: incarnation, last: last2, debt: null })),
     )
     const handshake = Handshake$({ life: incarnation, own: processes, resumes: last2 !== null, debt: session.debt })
@@ -1177,13 +1226,13 @@ function onWelcome(
 /** spec/satellite/parent/sessions.mu */
 function onUpstream(x: ParentWork, { saying: numbered }: Upstream, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(243, isRelayed(numbered.payload))) return x.refuse(243) // satellites may not send this payload
+  if (!x.asked(249, isRelayed(numbered.payload))) return x.refuse(249) // satellites may not send this payload
   // the satellite has no session, or has not reported its incarnation
-  if (!x.asked(244, get(state.sessions, peer) !== null)) return x.refuse(244)
+  if (!x.asked(250, get(state.sessions, peer) !== null)) return x.refuse(250)
   const session = get(state.sessions, peer)
   if (session !== null) {
     // the satellite has no session, or has not reported its incarnation
-    if (!x.asked(245, session.life > 0)) return x.refuse(245)
+    if (!x.asked(251, session.life > 0)) return x.refuse(251)
     x.emit(ParentMulticast$({
       kind: 'Tell',
       word: SatelliteMulticast$({ kind: 'Says', satellite: peer, life: session.life, saying: numbered }),
@@ -1210,10 +1259,10 @@ function onSessionRefused(x: ParentWork, { bond: epoch }: SessionRefused, peer: 
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
-    246,
+    252,
     get(state.sessions, peer) === null ||
-      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:45:41').bond, epoch),
-  )) return x.refuse(246)
+      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:56:41').bond, epoch),
+  )) return x.refuse(252)
   x.send(Release$({ kind: 'Release' }), peer)
   reportSessionLost(x, peer)
 }
@@ -1228,10 +1277,10 @@ function onStaleEpoch(x: ParentWork, { bond: epoch, reached }: StaleEpoch, peer:
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
-    247,
+    253,
     get(state.sessions, peer) !== null &&
-      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:53:45').bond, epoch),
-  )) return x.refuse(247)
+      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:64:45').bond, epoch),
+  )) return x.refuse(253)
   x.emit(ParentMulticast$({
     kind: 'Tell',
     word: EpochRejected$({ kind: 'Overtakes', satellite: peer, bond: epoch, reached }),
@@ -1473,13 +1522,18 @@ function applyBind(
   finishClaim(x, satellite)
   const missed = aheadOfTable || prior.gone && size(union(processes, handshake.own)) !== 0
   if (x.asked(29, parent === self && get(state.sessions, satellite) !== null)) {
-    resume(x, satellite, missed)
+    resume(
+      x,
+      satellite,
+      missed,
+      firstEpoch === null ? 0 : int(deliveredUpTo - acknowledged, 'spec/satellite/parent/ownership.mu:156:67'),
+    )
   }
-  if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:156:31'))) {
+  if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:158:31'))) {
     if (x.asked(31, state.found === 0)) {
       x.arm(retryTimer, 250)
     }
-    state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:158:24'))
+    state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:160:24'))
   }
   if (x.asked(33, has(state.drained, parent))) {
     rebalanceAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
@@ -1489,7 +1543,7 @@ function applyBind(
 /** Makes all processes of a satellite leave their groups. (spec/satellite/parent/ownership.mu) */
 function leaveAllGroups(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:167:14').own.items) {
+  for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:169:14').own.items) {
     deliverFromSatellite(
       x,
       satellite,
@@ -1518,7 +1572,7 @@ function retryLater(x: ParentWork): void {
   const { self, state } = x
   if (x.asked(
     35,
-    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:182:16') && !has(state.armed, retryTimer),
+    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:184:16') && !has(state.armed, retryTimer),
   )) {
     x.arm(retryTimer, 5000)
   }
@@ -1538,14 +1592,14 @@ function retrySatellite(x: ParentWork, satellite: NodeId, thorough: boolean): vo
   const best = nextParent(
     x,
     emptySet<NodeId>(),
-    valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:207:31'),
+    valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:209:31'),
   )
   state.known = x.wrote(
     37,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:208:5'), {
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:210:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -1610,22 +1664,23 @@ function compareReports(x: ParentWork): void {
     48,
     subset(without(state.members, state.older), keysOf(state.reports)) &&
       state.reports.values.every(
-        one => one.intact && same(one.at, valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:86:62').at)
+        one => one.intact && same(one.at, valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:87:62').at)
       ),
   )) {
     finishSync(
       x,
-      valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:87:18'),
+      valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:88:18'),
       SatelliteTable$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
     state.source = x.wrote(49, best)
     if (!x.asked(50, best === self)) return // another parent has the latest state
+    const table = hasWholeHistory(x) ? state.known : mapValues(state.known, k => k.born === null ? k : newEntry())
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = SatelliteTable$({
-        known: keepKeys(state.known, itemAt(parts, i, 'spec/satellite/parent/sync.mu:93:50')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, 'spec/satellite/parent/sync.mu:93:79')),
+        known: keepKeys(table, itemAt(parts, i, 'spec/satellite/parent/sync.mu:97:50')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, 'spec/satellite/parent/sync.mu:97:79')),
         drained: state.drained,
       })
       x.emit(ParentMulticast$({
@@ -1635,7 +1690,7 @@ function compareReports(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, 'spec/satellite/parent/sync.mu:94:82') === size(parts),
+          complete: int(i + 1, 'spec/satellite/parent/sync.mu:98:82') === size(parts),
         }),
       }))
     }
@@ -1660,32 +1715,37 @@ function finishSync(x: ParentWork, best: SyncReport, all: SatelliteTable): void 
       57,
       max(
         union(setOf<number>(state.reports.values.map(summary => summary.lead)), setOf<number>([state.lead])),
-        'spec/satellite/parent/sync.mu:107:21',
+        'spec/satellite/parent/sync.mu:122:21',
       ),
     )
   }
+  const forgets = pairs(keepKeys(state.known, keysOf(all.known))).some(
+    ([s, k]) => k.born !== null && valueAt(all.known, s, 'spec/satellite/parent/sync.mu:125:84').born === null
+  )
   if (x.asked(
     58,
-    !same(best.at, state.at) ||
+    forgets ||
+      !same(best.at, state.at) ||
       !same(best.heard, state.came) ||
       state.reports.values.some(other => hasUnseenEvents(other, best)),
   )) {
     clearLog(x)
     state.dropped = x.wrote(59, here(x))
   }
-  for (const s of union(keysOf(state.known), keysOf(all.known)).items) {
-    const ours = get(state.known, s) ?? newEntry()
-    const theirs = get(all.known, s) ?? newEntry()
+  for (const s2 of union(keysOf(state.known), keysOf(all.known)).items) {
+    const ours = get(state.known, s2) ?? newEntry()
+    const theirs = get(all.known, s2) ?? newEntry()
     if (x.asked(60, theirs.told > ours.told || !same(theirs.born, ours.born))) {
-      reconcileProcesses(x, s, emptySet<GroupPid>())
+      rejoinLocally(x, s2, theirs.own)
+    } else {
+      reconcileProcesses(x, s2, theirs.own)
     }
-    reconcileProcesses(x, s, theirs.own)
   }
   state.known = x.wrote(
     61,
     mapValues(
       all.known,
-      (k, s2) => alter(k, { whose: ownerAfterSync(x, s2, k.whose), tried: k.gone ? k.tried : emptySet<NodeId>() }),
+      (k2, s3) => alter(k2, { whose: ownerAfterSync(x, s3, k2.whose), tried: k2.gone ? k2.tried : emptySet<NodeId>() }),
     ),
   )
   state.prefers = x.wrote(62, all.prefers)
@@ -1706,7 +1766,7 @@ function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/satellite/parent/sync.mu:151:5'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/satellite/parent/sync.mu:170:5'), { quorate: now }),
     ),
   )
 }
@@ -1721,25 +1781,26 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
   const since = drop(state.news, countUpTo(state.news, state.at))
   const whole = !precedes(state.at, state.dropped)
   state.intact = x.wrote(68, true)
-  state.lapsed = x.wrote(69, null)
+  state.membersAt = x.wrote(69, state.members)
+  state.lapsed = x.wrote(70, null)
   state.capacity = x.wrote(
-    70,
+    71,
     mapOf<NodeId, number>(
       pairs(state.reports).filter(([p, summary]) => summary.capacity > 0).map(
         ([p, summary]) => [p, summary.capacity] as const
       ),
     ),
   )
-  state.load = x.wrote(71, mapValues(state.reports, () => 0))
+  state.load = x.wrote(72, mapValues(state.reports, () => 0))
   for (const [s, session] of pairs(state.sessions)) {
-    if (x.asked(72, !same(ownerOf(x, s), Held$({ kind: 'Held', parent: self, bond: session.bond })))) {
+    if (x.asked(73, !same(ownerOf(x, s), Held$({ kind: 'Held', parent: self, bond: session.bond })))) {
       release(x, s)
     }
   }
   for (const s2 of state.parting.items) {
     release(x, s2)
   }
-  if (x.asked(73, whole)) {
+  if (x.asked(74, whole)) {
     for (const entry of since.items) {
       forwardEntry(x, entry, state.open)
     }
@@ -1749,7 +1810,7 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
     Installed$({ kind: 'Installed', ring: state.ring, members: state.members, directory: state.directory }),
     whole ? state.open : emptySet<NodeId>(),
   )
-  if (x.asked(74, !whole)) {
+  if (x.asked(75, !whole)) {
     for (const s3 of state.open.items) {
       snapshot(x, s3, true)
     }
@@ -1759,17 +1820,17 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
     if (it.kind === 'Held') {
       const { parent, bond: epoch } = it
       state.load = x.wrote(
-        75,
+        76,
         put(
           state.load,
           parent,
           int(
-            valueAt(state.load, parent, 'spec/satellite/parent/sync.mu:178:25') + 1,
-            'spec/satellite/parent/sync.mu:178:25',
+            valueAt(state.load, parent, 'spec/satellite/parent/sync.mu:198:25') + 1,
+            'spec/satellite/parent/sync.mu:198:25',
           ),
         ),
       )
-      if (x.asked(76, parent === self && !has(state.open, s4))) {
+      if (x.asked(77, parent === self && !has(state.open, s4))) {
         x.emit(ParentMulticast$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond: epoch }) }))
       }
     } else {}
@@ -1780,13 +1841,13 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
       if (it2.kind === 'Claimed') {
         const { parent: parent2 } = it2
         if (x.asked(
-          77,
-          size(valueAt(state.known, s5, 'spec/satellite/parent/sync.mu:185:44').tried) === 0 && !has(state.members, s5),
+          78,
+          size(valueAt(state.known, s5, 'spec/satellite/parent/sync.mu:205:44').tried) === 0 && !has(state.members, s5),
         )) {
           assignPreferring(
             x,
             s5,
-            concat(valueAt(state.prefers, s5, 'spec/satellite/parent/sync.mu:186:29'), List.of<NodeId>(parent2)),
+            concat(valueAt(state.prefers, s5, 'spec/satellite/parent/sync.mu:206:29'), List.of<NodeId>(parent2)),
           )
           break matched
         }
@@ -1797,17 +1858,17 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
     }
   }
   for (const [s6, k3] of pairs(state.known)) {
-    if (x.asked(78, same(k3.whose, NoParent$({ kind: 'Nobodys' })))) {
-      if (x.asked(79, size(k3.tried) === 0)) {
+    if (x.asked(79, same(k3.whose, NoParent$({ kind: 'Nobodys' })))) {
+      if (x.asked(80, size(k3.tried) === 0)) {
         assign(x, s6)
       } else {
         retryLater(x)
       }
     }
   }
-  if (x.asked(80, size(reserves(x)) !== 0)) {
+  if (x.asked(81, size(reserves(x)) !== 0)) {
     for (const [s7, k4] of pairs(state.known)) {
-      if (x.asked(81, k4.whose.kind === 'Held' && has(state.drained, parentOf(k4.whose) ?? self))) {
+      if (x.asked(82, k4.whose.kind === 'Held' && has(state.drained, parentOf(k4.whose) ?? self))) {
         rebalance(x, s7)
       }
     }
@@ -1822,12 +1883,12 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
  */
 function enterIdle(x: ParentWork): void {
   const { state } = x
-  x.become(82, 'Idle')
-  state.intact = x.wrote(83, false)
+  x.become(83, 'Idle')
+  state.intact = x.wrote(84, false)
   for (const s of union(keysOf(state.sessions), state.parting).items) {
     release(x, s)
   }
-  state.known = x.wrote(84, mapValues(state.known, k => alter(k, { whose: NoParent$({ kind: 'Nobodys' }) })))
+  state.known = x.wrote(85, mapValues(state.known, k => alter(k, { whose: NoParent$({ kind: 'Nobodys' }) })))
   abandonRequests(x)
   x.arm(grace, 10000)
 }
@@ -1839,13 +1900,22 @@ function restartSync(x: ParentWork): void {
 }
 
 /**
+ * Local groups have missed messages of this satellite, so they must see its processes leave and join again.
+ * (spec/satellite/parent/sync.mu)
+ */
+function rejoinLocally(x: ParentWork, satellite: NodeId, processes: SortedSet<GroupPid>): void {
+  reconcileProcesses(x, satellite, emptySet<GroupPid>())
+  reconcileProcesses(x, satellite, processes)
+}
+
+/**
  * Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
  * (spec/satellite/parent/sync.mu)
  */
 function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
   const was = processesOf(state.directory, satellite)
-  if (!x.asked(85, !same(was, now))) return // they know
+  if (!x.asked(86, !same(was, now))) return // they know
   for (const p of without(was, now).items) {
     x.emit(Deliver$({
       kind: 'Deliver',
@@ -1860,7 +1930,7 @@ function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<Gro
       from: satellite,
     }))
   }
-  state.directory = x.wrote(86, withProcesses(state.directory, satellite, now))
+  state.directory = x.wrote(87, withProcesses(state.directory, satellite, now))
 }
 
 /**
@@ -1870,8 +1940,8 @@ function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<Gro
 function answerLegacyReport(x: ParentWork, theirs: Ring, report: LegacyReport, from2: NodeId): void {
   const { state } = x
   // the report belongs to an earlier ring, or is another parent's answer
-  if (!x.asked(87, same(theirs, state.ring) && report.at.index >= 0)) return
-  if (x.asked(88, size(state.older) === 0)) {
+  if (!x.asked(88, same(theirs, state.ring) && report.at.index >= 0)) return
+  if (x.asked(89, size(state.older) === 0)) {
     const never2 = alter(report.at, { ring: alter(report.at.ring, { seq: -1 }), index: -1 })
     x.emit(ParentMulticast$({
       kind: 'Tell',
@@ -1888,7 +1958,7 @@ function answerLegacyReport(x: ParentWork, theirs: Ring, report: LegacyReport, f
       }),
     }))
   }
-  state.older = x.wrote(89, union(state.older, setOf<NodeId>([from2])))
+  state.older = x.wrote(90, union(state.older, setOf<NodeId>([from2])))
   x.emit(OlderParent$({ kind: 'OlderParent', node: from2 }))
 }
 
@@ -1899,14 +1969,14 @@ function answerLegacyReport(x: ParentWork, theirs: Ring, report: LegacyReport, f
 function applySatelliteMessage(x: ParentWork, satellite: NodeId, incarnation: number, numbered: NumberedMessage): void {
   const { state } = x
   const k = get(state.known, satellite) ?? newEntry()
-  if (!x.asked(90, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
+  if (!x.asked(91, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
   // the message is not the next in sequence
   if (!x.asked(
-    91,
+    92,
     numbered.number === int(k.told + 1, 'spec/satellite/parent/replay-buffer.mu:18:29') || k.told === uncounted,
   )) return
   state.known = x.wrote(
-    92,
+    93,
     put(
       state.known,
       satellite,
@@ -1925,7 +1995,7 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
   const { state } = x
   const was = valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:27:15').own
   const processes = withJoinOrLeave(was, payload)
-  if (x.asked(93, isJoinOrLeave(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
+  if (x.asked(94, isJoinOrLeave(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
     logAndForward(
       x,
       JoinSnapshot$({
@@ -1939,14 +2009,14 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
     )
   }
   state.known = x.wrote(
-    94,
+    95,
     put(
       state.known,
       satellite,
       alter(valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:35:5'), { own: processes }),
     ),
   )
-  state.directory = x.wrote(95, withProcesses(state.directory, satellite, processes))
+  state.directory = x.wrote(96, withProcesses(state.directory, satellite, processes))
   const senderEpoch = number2 > 0
     ? valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:37:42').born
     : null
@@ -1964,9 +2034,11 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
   )
   if (senderEpoch !== null) {
     const messageId = MessageId$({ born: senderEpoch, number: number2 })
-    // the message was delivered here on another ring
-    if (!x.asked(96, !isDuplicate(get(state.delivered, satellite), messageId, payload))) return
-    state.delivered = x.wrote(97, put(state.delivered, satellite, laterId(get(state.delivered, satellite), messageId)))
+    if (x.asked(97, isDuplicate(get(state.delivered, satellite), messageId, payload))) {
+      rejoinLocally(x, satellite, processes)
+      return
+    }
+    state.delivered = x.wrote(98, put(state.delivered, satellite, laterId(get(state.delivered, satellite), messageId)))
   } else {}
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
@@ -1978,13 +2050,13 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
  */
 function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
-  if (!x.asked(98, reachesSatellite(x, payload, from2))) return // no satellite is a recipient
+  if (!x.asked(99, reachesSatellite(x, payload, from2))) return // no satellite is a recipient
   clearLog(x)
   state.dropped = x.wrote(
-    99,
-    alter(here(x), { index: int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:106:37') }),
+    100,
+    alter(here(x), { index: int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:109:37') }),
   )
-  if (x.asked(100, state.phase === 'Acting')) {
+  if (x.asked(101, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
     }
@@ -1998,7 +2070,7 @@ function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): vo
 function recordGap(x: ParentWork): void {
   const { state } = x
   clearLog(x)
-  state.lapsed = x.wrote(101, here(x))
+  state.lapsed = x.wrote(102, here(x))
 }
 
 /** Tracks the group membership of a ring member's processes. (spec/satellite/parent/replay-buffer.mu) */
@@ -2006,11 +2078,11 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    state.listed = x.wrote(102, put(state.listed, from2, theirs))
+    state.listed = x.wrote(103, put(state.listed, from2, theirs))
   } else {
-    if (x.asked(103, isJoinOrLeave(payload))) {
+    if (x.asked(104, isJoinOrLeave(payload))) {
       state.directory = x.wrote(
-        104,
+        105,
         withProcesses(state.directory, from2, withJoinOrLeave(processesOf(state.directory, from2), payload)),
       )
     }
@@ -2023,34 +2095,34 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
  */
 function logAndForward(x: ParentWork, event: LogEvent, satellites: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(105, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:156:14'))
-  state.at = x.wrote(106, here(x))
+  state.index = x.wrote(106, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:159:14'))
+  state.at = x.wrote(107, here(x))
   const entry = Entry$({ place: state.at, news: event })
   appendEntry(x, entry)
   forwardEntry(x, entry, satellites)
   // no watermark is due yet
   if (!x.asked(
-    107,
+    108,
     state.unmarked >= config.mark ||
-      int(4 * state.unmarkedWeight, 'spec/satellite/parent/replay-buffer.mu:161:37') >= config.weight,
+      int(4 * state.unmarkedWeight, 'spec/satellite/parent/replay-buffer.mu:164:37') >= config.weight,
   )) return
   x.send(Watermark$({ kind: 'Mark', place: state.at }), satellites)
-  state.unmarked = x.wrote(108, 0)
-  state.unmarkedWeight = x.wrote(109, 0)
+  state.unmarked = x.wrote(109, 0)
+  state.unmarkedWeight = x.wrote(110, 0)
 }
 
 /** Appends an entry to the log. (spec/satellite/parent/replay-buffer.mu) */
 function appendEntry(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
-  state.news = x.wrote(110, append(state.news, entry))
-  state.weight = x.wrote(111, int(state.weight + bytes, 'spec/satellite/parent/replay-buffer.mu:171:15'))
-  state.unmarked = x.wrote(112, int(state.unmarked + 1, 'spec/satellite/parent/replay-buffer.mu:172:17'))
+  state.news = x.wrote(111, append(state.news, entry))
+  state.weight = x.wrote(112, int(state.weight + bytes, 'spec/satellite/parent/replay-buffer.mu:174:15'))
+  state.unmarked = x.wrote(113, int(state.unmarked + 1, 'spec/satellite/parent/replay-buffer.mu:175:17'))
   state.unmarkedWeight = x.wrote(
-    113,
-    int(state.unmarkedWeight + bytes, 'spec/satellite/parent/replay-buffer.mu:173:23'),
+    114,
+    int(state.unmarkedWeight + bytes, 'spec/satellite/parent/replay-buffer.mu:176:23'),
   )
-  if (x.asked(114, size(state.news) > config.history || state.weight > config.weight)) {
+  if (x.asked(115, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
 }
@@ -2062,47 +2134,47 @@ function appendEntry(x: ParentWork, entry: Entry): void {
 function trim(x: ParentWork): void {
   const { config, state } = x
   const most = int(
-    config.history - div(config.history, 16, 'spec/satellite/parent/replay-buffer.mu:179:33'),
-    'spec/satellite/parent/replay-buffer.mu:179:16',
+    config.history - div(config.history, 16, 'spec/satellite/parent/replay-buffer.mu:182:33'),
+    'spec/satellite/parent/replay-buffer.mu:182:16',
   )
   const heaviest = int(
-    config.weight - div(config.weight, 16, 'spec/satellite/parent/replay-buffer.mu:180:36'),
-    'spec/satellite/parent/replay-buffer.mu:180:20',
+    config.weight - div(config.weight, 16, 'spec/satellite/parent/replay-buffer.mu:183:36'),
+    'spec/satellite/parent/replay-buffer.mu:183:20',
   )
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
-    115,
-    int(old + 1, 'spec/satellite/parent/replay-buffer.mu:183:11') < size(state.news) &&
-      (int(size(state.news) - old, 'spec/satellite/parent/replay-buffer.mu:183:45') > most || rest > heaviest),
+    116,
+    int(old + 1, 'spec/satellite/parent/replay-buffer.mu:186:11') < size(state.news) &&
+      (int(size(state.news) - old, 'spec/satellite/parent/replay-buffer.mu:186:45') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, 'spec/satellite/parent/replay-buffer.mu:183:5')
+    round(turn, 100000, 'spec/satellite/parent/replay-buffer.mu:186:5')
     rest = int(
-      rest - weightOf(itemAt(state.news, old, 'spec/satellite/parent/replay-buffer.mu:184:31').news),
-      'spec/satellite/parent/replay-buffer.mu:184:15',
+      rest - weightOf(itemAt(state.news, old, 'spec/satellite/parent/replay-buffer.mu:187:31').news),
+      'spec/satellite/parent/replay-buffer.mu:187:15',
     )
-    old = int(old + 1, 'spec/satellite/parent/replay-buffer.mu:185:14')
+    old = int(old + 1, 'spec/satellite/parent/replay-buffer.mu:188:14')
   }
-  if (!x.asked(116, old > 0)) return // the newest entry is never dropped
-  state.weight = x.wrote(117, rest)
+  if (!x.asked(117, old > 0)) return // the newest entry is never dropped
+  state.weight = x.wrote(118, rest)
   state.dropped = x.wrote(
-    118,
+    119,
     itemAt(
       state.news,
-      int(old - 1, 'spec/satellite/parent/replay-buffer.mu:189:29'),
-      'spec/satellite/parent/replay-buffer.mu:189:16',
+      int(old - 1, 'spec/satellite/parent/replay-buffer.mu:192:29'),
+      'spec/satellite/parent/replay-buffer.mu:192:16',
     ).place,
   )
-  state.news = x.wrote(119, drop(state.news, old))
+  state.news = x.wrote(120, drop(state.news, old))
 }
 
 /** Discards the log. (spec/satellite/parent/replay-buffer.mu) */
 function clearLog(x: ParentWork): void {
   const { state } = x
-  state.news = x.wrote(120, List.of<Entry>())
-  state.weight = x.wrote(121, 0)
-  state.unmarked = x.wrote(122, 0)
-  state.unmarkedWeight = x.wrote(123, 0)
+  state.news = x.wrote(121, List.of<Entry>())
+  state.weight = x.wrote(122, 0)
+  state.unmarked = x.wrote(123, 0)
+  state.unmarkedWeight = x.wrote(124, 0)
 }
 
 /** Sends a log entry to those of the `satellites` that it concerns. (spec/satellite/parent/replay-buffer.mu) */
@@ -2116,7 +2188,7 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
       : intersect(satellites, all)
     matched: {
       if (senderEpoch !== null) {
-        if (x.asked(124, meets(recipients, state.stamping))) {
+        if (x.asked(125, meets(recipients, state.stamping))) {
           x.send(
             Relayed$({
               kind: 'Relayed',
@@ -2135,7 +2207,7 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
         break matched
       }
     }
-    if (x.asked(125, size(recipients) !== 0)) {
+    if (x.asked(126, size(recipients) !== 0)) {
       x.send(Downstream$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), recipients)
     }
   } else if (it.kind === 'Installed') {
@@ -2156,7 +2228,7 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
     }
   } else {
     const { satellite, ring: theirs2, members: all3, processes } = it
-    if (x.asked(126, has(satellites, satellite))) {
+    if (x.asked(127, has(satellites, satellite))) {
       x.send(
         GroupSnapshot$({
           kind: 'Roster',
@@ -2179,8 +2251,8 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
  */
 function updateConfigured(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
-  state.unlisted = x.wrote(127, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
-  state.configured = x.wrote(128, satellites)
+  state.unlisted = x.wrote(128, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
+  state.configured = x.wrote(129, satellites)
 }
 
 /**
@@ -2189,22 +2261,22 @@ function updateConfigured(x: ParentWork, satellites: SortedMap<NodeId, List<Node
  */
 function announceConfiguration(x: ParentWork): void {
   const { config, state } = x
-  state.unlisted = x.wrote(129, intersect(state.unlisted, keysOf(state.known)))
+  state.unlisted = x.wrote(130, intersect(state.unlisted, keysOf(state.known)))
   const added = setOf<NodeId>(
     pairs(state.configured).filter(([s, parents]) => !same(get(state.prefers, s), parents)).map(([s, parents]) => s),
   )
   for (const some of inParts(added).items) {
-    if (x.asked(130, size(some) !== 0)) {
+    if (x.asked(131, size(some) !== 0)) {
       x.emit(ParentMulticast$({
         kind: 'Tell',
         word: AddSatellites$({ kind: 'Lists', prefers: keepKeys(state.configured, some) }),
       }))
     }
   }
-  if (x.asked(131, size(state.unlisted) !== 0)) {
+  if (x.asked(132, size(state.unlisted) !== 0)) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RemoveSatellites$({ kind: 'Unlists', satellites: state.unlisted }) }))
   }
-  if (x.asked(132, !same(state.offered, config.parents))) {
+  if (x.asked(133, !same(state.offered, config.parents))) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RestartSync$({ kind: 'Regroup' }) }))
   }
 }
@@ -2215,8 +2287,8 @@ function announceConfiguration(x: ParentWork): void {
  */
 function correctAnnouncement(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(133, size(satellites) !== 0)) return // the announcement is still valid
-  state.unlisted = x.wrote(134, without(union(state.unlisted, satellites), keysOf(state.configured)))
+  if (!x.asked(134, size(satellites) !== 0)) return // the announcement is still valid
+  state.unlisted = x.wrote(135, without(union(state.unlisted, satellites), keysOf(state.configured)))
   announceConfiguration(x)
 }
 
@@ -2226,20 +2298,20 @@ function correctAnnouncement(x: ParentWork, satellites: SortedSet<NodeId>): void
  */
 function addSatellite(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
-  state.prefers = x.wrote(135, put(state.prefers, satellite, parents))
-  if (!x.asked(136, get(state.known, satellite) === null)) return // it is known
-  state.known = x.wrote(137, put(state.known, satellite, newEntry()))
+  state.prefers = x.wrote(136, put(state.prefers, satellite, parents))
+  if (!x.asked(137, get(state.known, satellite) === null)) return // it is known
+  state.known = x.wrote(138, put(state.known, satellite, newEntry()))
   assign(x, satellite)
 }
 
 /** Releases a satellite, and removes it from the table. (spec/satellite/parent/commands.mu) */
 function removeSatellite(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(138, get(state.known, satellite) !== null)) return // the satellite was already removed
+  if (!x.asked(139, get(state.known, satellite) !== null)) return // the satellite was already removed
   unassign(x, satellite)
-  state.known = x.wrote(139, dropKeys(state.known, setOf<NodeId>([satellite])))
-  state.prefers = x.wrote(140, dropKeys(state.prefers, setOf<NodeId>([satellite])))
-  state.unlisted = x.wrote(141, without(state.unlisted, setOf<NodeId>([satellite])))
+  state.known = x.wrote(140, dropKeys(state.known, setOf<NodeId>([satellite])))
+  state.prefers = x.wrote(141, dropKeys(state.prefers, setOf<NodeId>([satellite])))
+  state.unlisted = x.wrote(142, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
 /** Refuses all local commands that still await their delivery. (spec/satellite/parent/commands.mu) */
@@ -2253,7 +2325,7 @@ function abandonRequests(x: ParentWork): void {
       refusal: 'the ring has changed: try again',
     }))
   }
-  state.requests = x.wrote(142, emptySet<number>())
+  state.requests = x.wrote(143, emptySet<number>())
 }
 
 /**
@@ -2264,26 +2336,26 @@ function applyCommand(x: ParentWork, request: number, command: SatelliteCommand,
   const { self, state } = x
   const was = state.known
   let refusal: string | null = refusalOf(command, state.known, room(x), state.drained, keysOf(state.reports))
-  if (x.asked(143, refusal === null)) {
+  if (x.asked(144, refusal === null)) {
     if (command.kind === 'MoveSatellite') {
       const { satellite: s, parent } = command
-      if (x.asked(144, parentOf(ownerOf(x, s)) !== parent)) {
+      if (x.asked(145, parentOf(ownerOf(x, s)) !== parent)) {
         move(x, s, parent)
       }
     } else if (command.kind === 'DrainParent') {
       const { parent: parent2 } = command
-      state.drained = x.wrote(145, union(state.drained, setOf<NodeId>([parent2])))
+      state.drained = x.wrote(146, union(state.drained, setOf<NodeId>([parent2])))
       for (const [s2, k] of pairs(state.known)) {
-        if (x.asked(146, parentOf(k.whose) === parent2)) {
+        if (x.asked(147, parentOf(k.whose) === parent2)) {
           rebalance(x, s2)
         }
       }
-      if (x.asked(147, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
+      if (x.asked(148, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
         refusal = 'the other parents have no room for all of its satellites'
       }
     } else if (command.kind === 'UndrainParent') {
       const { parent: parent3 } = command
-      state.drained = x.wrote(148, without(state.drained, setOf<NodeId>([parent3])))
+      state.drained = x.wrote(149, without(state.drained, setOf<NodeId>([parent3])))
     } else {
       for (const s4 of keysOf(state.known).items) {
         rebalance(x, s4)
@@ -2291,8 +2363,8 @@ function applyCommand(x: ParentWork, request: number, command: SatelliteCommand,
     }
   }
   // the command is not awaited on this node
-  if (!x.asked(149, from2 === self && has(state.requests, request))) return
-  state.requests = x.wrote(150, without(state.requests, setOf<number>([request])))
+  if (!x.asked(150, from2 === self && has(state.requests, request))) return
+  state.requests = x.wrote(151, without(state.requests, setOf<number>([request])))
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
     request,
@@ -2316,13 +2388,13 @@ function rebalance(x: ParentWork, satellite: NodeId): void {
 /** spec/satellite/parent/commands.mu */
 function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(151, ownerOf(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
-  if (!x.asked(152, parentOf(ownerOf(x, satellite)) !== null)) return // it is absent
+  if (!x.asked(152, ownerOf(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
+  if (!x.asked(153, parentOf(ownerOf(x, satellite)) !== null)) return // it is absent
   const holder = parentOf(ownerOf(x, satellite))
   if (holder !== null) {
     // there is no better parent
     if (!x.asked(
-      153,
+      154,
       betterParent(
         room(x),
         parents,
@@ -2348,9 +2420,9 @@ function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<Nod
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
-  if (x.asked(154, get(state.sessions, satellite) !== null)) {
+  if (x.asked(155, get(state.sessions, satellite) !== null)) {
     close(x, satellite)
-    state.parting = x.wrote(155, union(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(156, union(state.parting, setOf<NodeId>([satellite])))
   }
   setOwner(x, satellite, AssignedTo$({ kind: 'Due', parent }))
 }
@@ -2361,8 +2433,8 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
  */
 function reportSessionLost(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  state.parting = x.wrote(156, without(state.parting, setOf<NodeId>([satellite])))
-  if (!x.asked(157, get(state.sessions, satellite) !== null)) return // the satellite has no session here
+  state.parting = x.wrote(157, without(state.parting, setOf<NodeId>([satellite])))
+  if (!x.asked(158, get(state.sessions, satellite) !== null)) return // the satellite has no session here
   const session = get(state.sessions, satellite)
   if (session !== null) {
     close(x, satellite)
@@ -2374,55 +2446,58 @@ function reportSessionLost(x: ParentWork, satellite: NodeId): void {
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
-  state.parting = x.wrote(158, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(159, without(state.parting, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
 /** Removes a session from the local state. (spec/satellite/parent/sessions.mu) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(159, has(state.open, satellite))) {
+  if (x.asked(160, has(state.open, satellite))) {
     x.emit(Unlinked$({ kind: 'Unlinked', satellite }))
   }
-  state.sessions = x.wrote(160, dropKeys(state.sessions, setOf<NodeId>([satellite])))
-  state.open = x.wrote(161, without(state.open, setOf<NodeId>([satellite])))
-  state.stamping = x.wrote(162, without(state.stamping, setOf<NodeId>([satellite])))
+  state.sessions = x.wrote(161, dropKeys(state.sessions, setOf<NodeId>([satellite])))
+  state.open = x.wrote(162, without(state.open, setOf<NodeId>([satellite])))
+  state.stamping = x.wrote(163, without(state.stamping, setOf<NodeId>([satellite])))
 }
 
 /**
  * Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
  * gets a snapshot, which reports a gap unless it is the satellite's first. `missed` rules out a replay: the log lacks events for it.
+ * The replay must also return the satellite's `unacknowledged` messages, which the table counts as delivered.
  * (spec/satellite/parent/sessions.mu)
  */
-function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
+function resume(x: ParentWork, satellite: NodeId, missed: boolean, unacknowledged: number): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, 'spec/satellite/parent/sessions.mu:84:16').last
+  const last2 = valueAt(state.sessions, satellite, 'spec/satellite/parent/sessions.mu:96:16').last
   const received = countUpTo(state.news, last2 ?? state.at)
+  const later = drop(state.news, received)
   if (x.asked(
-    163,
+    164,
     !missed &&
       received > 0 &&
       same(
         itemAt(
           state.news,
-          int(received - 1, 'spec/satellite/parent/sessions.mu:86:58'),
-          'spec/satellite/parent/sessions.mu:86:45',
+          int(received - 1, 'spec/satellite/parent/sessions.mu:101:29'),
+          'spec/satellite/parent/sessions.mu:101:16',
         ).place,
         last2,
-      ),
+      ) &&
+      size(new List<Entry>(later.items.filter(entry => isSentBy(entry.news, satellite)))) >= unacknowledged,
   )) {
-    for (const entry of drop(state.news, received).items) {
-      if (x.asked(164, isFor(entry.news, satellite))) {
-        forwardEntry(x, entry, setOf<NodeId>([satellite]))
+    for (const entry2 of later.items) {
+      if (x.asked(165, isFor(entry2.news, satellite))) {
+        forwardEntry(x, entry2, setOf<NodeId>([satellite]))
       }
     }
-    if (x.asked(165, state.lead > 0)) {
+    if (x.asked(166, state.lead > 0)) {
       snapshot(x, satellite, false)
     }
   } else {
     snapshot(x, satellite, last2 !== null)
   }
-  state.open = x.wrote(166, union(state.open, setOf<NodeId>([satellite])))
+  state.open = x.wrote(167, union(state.open, setOf<NodeId>([satellite])))
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
@@ -2431,7 +2506,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
   const processes = processesIn(
     state.directory,
-    groupsOf(valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:102:53').own),
+    groupsOf(valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:118:53').own),
   )
   x.send(
     GroupSnapshot$({
@@ -2440,7 +2515,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:108:22').told,
+      told: valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:124:22').told,
       gap,
     }),
     satellite,
@@ -2457,7 +2532,7 @@ function here(x: ParentReading): SequenceNumber {
  * The ring id with `ringOffset` added. Without an offset it returns `ring` itself, so that stored `SequenceNumber`s share one value.
  */
 function leading({ state }: ParentReading): Ring {
-  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '201:75') })
+  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '205:75') })
 }
 
 /**
@@ -2470,7 +2545,7 @@ function uneven({ state }: ParentReading): boolean {
 
 /** The sequence number of the newest log entry. */
 function latest({ state }: ParentReading): SequenceNumber {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '206:73').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '210:73').place
 }
 
 /** The owner of a satellite. A satellite that is not in the table has none. */
@@ -2520,6 +2595,24 @@ function isOwner(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Seq
 }
 
 /**
+ * Whether no quorate ring can have served satellites since `at` without this parent, which has the latest state of its ring. Such a
+ * ring would share a node with every quorum, but that node may have restarted since, or may be no parent. A *witness* would know of
+ * such a ring: it has been on a quorate ring since its start, or has not left this parent's side.
+ * (spec/satellite/parent/sync.mu)
+ */
+function hasWholeHistory({ config, state }: ParentReading): boolean {
+  const along = !state.intact ? emptySet<NodeId>() : size(state.alike) === 0 ? state.members : state.alike
+  const witnesses = union(
+    along,
+    setOf<NodeId>(pairs(state.reports).filter(([p, summary]) => summary.at.ring.seq > 0).map(([p, summary]) => p)),
+  )
+  return size(witnesses) >= state.blockingVotes ||
+    setOf<SortedSet<NodeId>>([state.members, state.membersAt, keysOf(config.parents)]).items.some(
+      all => size(all) !== 0 && subset(all, witnesses)
+    )
+}
+
+/**
  * Whether a parent has had events without quorum that the source lacks, although both come from the same quorate ring. No satellite
  * has then seen that parent leave, so only a gap tells them that its messages are missing.
  * (spec/satellite/parent/sync.mu)
@@ -2536,7 +2629,7 @@ function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Owners
   if (was.kind === 'Held') {
     const { parent } = was
     if (has(keysOf(state.reports), parent) &&
-      has(valueAt(state.reports, parent, 'spec/satellite/parent/sync.mu:141:68').keeps, satellite)) {
+      has(valueAt(state.reports, parent, 'spec/satellite/parent/sync.mu:160:68').keeps, satellite)) {
       return was
     }
   }
@@ -2625,14 +2718,14 @@ const sites: readonly Site[] = [
   /* 27 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 138, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
   /* 28 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 142, column: 5, text: 'known[satellite] := SatelliteEntry( Held(parent, epoch), tried: {}, incarnation: handshake.incarnation, deliveredUpTo: deliveredUpTo, processes: known[satellite].processes, gone: false, firstEpoch: firstEpoch )', field: 'known' },
   /* 29 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 155, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 30 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 156, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 31 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 157, column: 10, text: 'returnedCount == 0' },
-  /* 32 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 158, column: 7, text: 'returnedCount := returnedCount + 1', field: 'found' },
-  /* 33 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 160, column: 8, text: 'parent in drained' },
-  /* 34 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 174, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 182, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
-  /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 205, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
-  /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 208, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 30 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 158, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 31 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 159, column: 10, text: 'returnedCount == 0' },
+  /* 32 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 160, column: 7, text: 'returnedCount := returnedCount + 1', field: 'found' },
+  /* 33 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 162, column: 8, text: 'parent in drained' },
+  /* 34 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 176, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 184, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
+  /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 207, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
+  /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 210, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
   /* 38 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 36, column: 5, text: 'become Waiting', field: 'phase' },
   /* 39 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 37, column: 5, text: 'lastEventAt := if precedes(latest(), missedAt ?? latest()) then missedAt ?? at else latest()', field: 'came' },
   /* 40 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 38, column: 5, text: 'round := index', field: 'round' },
@@ -2642,207 +2735,213 @@ const sites: readonly Site[] = [
   /* 44 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 42, column: 5, text: 'source := None', field: 'source' },
   /* 45 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 43, column: 5, text: 'incoming := emptyTable', field: 'incoming' },
   /* 46 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 59, column: 5, text: 'reportedParents := Some(config.parents)', field: 'offered' },
-  /* 47 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 83, column: 10, text: 'reports != {} and awaited - legacyParents subset keys(reports)', reason: 'some reports are still missing' },
-  /* 48 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 85, column: 8, text: 'members - legacyParents subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 49 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 89, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 50 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 90, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
-  /* 51 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 101, column: 8, text: 'index < 0' },
-  /* 52 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 101, column: 20, text: 'index := 0', field: 'index' },
-  /* 53 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 102, column: 8, text: 'not inTransitional' },
-  /* 54 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 103, column: 7, text: 'transitionalSet := {}', field: 'alike' },
-  /* 55 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 104, column: 7, text: 'part := None', field: 'part' },
-  /* 56 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 106, column: 8, text: 'quorum()' },
-  /* 57 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 107, column: 7, text: 'ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })', field: 'lead' },
-  /* 58 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 110, column: 8, text: 'best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best)' },
-  /* 59 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 112, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 60 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 118, column: 10, text: 'theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch' },
-  /* 61 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 123, column: 5, text: 'known := { s: k with { owner: ownerAfterSync(s, k.owner), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 62 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 127, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 63 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 128, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 64 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 129, column: 8, text: 'quorum()' },
-  /* 65 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 150, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
-  /* 66 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 151, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 67 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 157, column: 5, text: 'become Acting', field: 'phase' },
-  /* 68 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 161, column: 5, text: 'intact := true', field: 'intact' },
-  /* 69 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 162, column: 5, text: 'missedAt := None', field: 'lapsed' },
-  /* 70 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 163, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
-  /* 71 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 164, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 72 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 166, column: 10, text: 'ownerOf(s) != Held(parent: self, epoch: session.epoch)' },
-  /* 73 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 169, column: 8, text: 'whole' },
-  /* 74 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 173, column: 8, text: 'not whole' },
-  /* 75 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 178, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 76 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 180, column: 12, text: 'parent == self and s not in open' },
-  /* 77 */ { kind: 'where', file: 'spec/satellite/parent/sync.mu', line: 185, column: 44, text: 'known[s].tried == {} and s not in members' },
-  /* 78 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 190, column: 10, text: 'k.owner == NoParent' },
-  /* 79 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 192, column: 12, text: 'k.tried == {}' },
-  /* 80 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 196, column: 8, text: 'reserves() != {}' },
-  /* 81 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 198, column: 12, text: 'k.owner is Held(_, _) and parentOf(k.owner) ?? self in drained' },
-  /* 82 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 208, column: 5, text: 'become Idle', field: 'phase' },
-  /* 83 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 209, column: 5, text: 'intact := false', field: 'intact' },
-  /* 84 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 211, column: 5, text: 'known := { s: k with { owner: NoParent } for s, k in known }', field: 'known' },
-  /* 85 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 234, column: 10, text: 'was != now', reason: 'they know' },
-  /* 86 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 239, column: 5, text: 'directory := withProcesses(directory, satellite, now)', field: 'directory' },
-  /* 87 */ { kind: 'when', file: 'spec/satellite/parent/legacy.mu', line: 12, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'the report belongs to an earlier ring, or is another parent\'s answer' },
-  /* 88 */ { kind: 'if', file: 'spec/satellite/parent/legacy.mu', line: 14, column: 8, text: 'legacyParents == {}' },
-  /* 89 */ { kind: 'assign', file: 'spec/satellite/parent/legacy.mu', line: 20, column: 5, text: 'legacyParents := legacyParents + { from }', field: 'older' },
-  /* 90 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 17, column: 10, text: 'k.incarnation == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
-  /* 91 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 18, column: 10, text: 'numbered.number == k.deliveredUpTo + 1 or k.deliveredUpTo == uncounted', reason: 'the message is not the next in sequence' },
-  /* 92 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 20, column: 5, text: 'known[satellite].deliveredUpTo := numbered.number', field: 'known' },
-  /* 93 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 29, column: 8, text: 'isJoinOrLeave(payload) and not groupsOf(processes) subset groupsOf(was)' },
-  /* 94 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 35, column: 5, text: 'known[satellite].processes := processes', field: 'known' },
-  /* 95 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 36, column: 5, text: 'directory := withProcesses(directory, satellite, processes)', field: 'directory' },
-  /* 96 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 50, column: 12, text: 'not isDuplicate(get(delivered, satellite), messageId, payload)', reason: 'the message was delivered here on another ring' },
-  /* 97 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 52, column: 7, text: 'delivered[satellite] := laterId(get(delivered, satellite), messageId)', field: 'delivered' },
-  /* 98 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 104, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 99 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 106, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 100 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 107, column: 8, text: 'phase == Acting' },
-  /* 101 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 115, column: 5, text: 'missedAt := Some(here())', field: 'lapsed' },
-  /* 102 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 121, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 103 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 122, column: 15, text: 'isJoinOrLeave(payload)' },
-  /* 104 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 123, column: 9, text: 'directory := withProcesses(directory, from, withJoinOrLeave(processesOf(directory, from), payload))', field: 'directory' },
-  /* 105 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 156, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 106 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 157, column: 5, text: 'at := here()', field: 'at' },
-  /* 107 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 161, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
-  /* 108 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 163, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 109 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 164, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 110 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 170, column: 5, text: 'replayBuffer := append(replayBuffer, entry)', field: 'news' },
-  /* 111 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 171, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 112 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 172, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 113 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 173, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 114 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 174, column: 8, text: 'size(replayBuffer) > config.history or weight > config.weight' },
-  /* 115 */ { kind: 'while', file: 'spec/satellite/parent/replay-buffer.mu', line: 183, column: 11, text: 'old + 1 < size(replayBuffer) and (size(replayBuffer) - old > most or rest > heaviest)' },
-  /* 116 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 187, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
-  /* 117 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 188, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 118 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 189, column: 5, text: 'dropped := replayBuffer[old - 1].sequence', field: 'dropped' },
-  /* 119 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 190, column: 5, text: 'replayBuffer := drop(replayBuffer, old)', field: 'news' },
-  /* 120 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 195, column: 5, text: 'replayBuffer := []', field: 'news' },
-  /* 121 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 196, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 122 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 197, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 123 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 198, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 124 */ { kind: 'where', file: 'spec/satellite/parent/replay-buffer.mu', line: 206, column: 48, text: 'recipients meets acceptsIds' },
-  /* 125 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 215, column: 12, text: 'recipients != {}' },
-  /* 126 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 232, column: 61, text: 'satellite in satellites' },
-  /* 127 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 24, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 128 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 25, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 129 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 31, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 130 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 34, column: 10, text: 'some != {}' },
-  /* 131 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 36, column: 8, text: 'unlisted != {}' },
-  /* 132 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 37, column: 8, text: 'reportedParents != Some(config.parents)' },
-  /* 133 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 42, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
-  /* 134 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 43, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 135 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 49, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 136 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 50, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 137 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 51, column: 5, text: 'known[satellite] := newEntry()', field: 'known' },
-  /* 138 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 57, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
-  /* 139 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 59, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 140 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 60, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 141 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 61, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 142 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 82, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 143 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 89, column: 8, text: 'refusal == None' },
-  /* 144 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 91, column: 40, text: 'parentOf(ownerOf(s)) != Some(parent)' },
-  /* 145 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 93, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 146 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 95, column: 16, text: 'parentOf(k.owner) == Some(parent)' },
-  /* 147 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 97, column: 14, text: 'exists s, k in known: k.owner is Held(_, _) and parentOf(k.owner) == Some(parent)' },
-  /* 148 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 101, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 149 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 105, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
-  /* 150 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 106, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 151 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 115, column: 10, text: 'not ownerOf(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
-  /* 152 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 116, column: 10, text: 'parentOf(ownerOf(satellite)) is Some(holder)', reason: 'it is absent' },
-  /* 153 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 117, column: 10, text: 'betterParent(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
-  /* 154 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 123, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 155 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 125, column: 7, text: 'handingOver := handingOver + { satellite }', field: 'parting' },
-  /* 156 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 60, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 157 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 61, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
-  /* 158 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 69, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 159 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 75, column: 8, text: 'satellite in open' },
-  /* 160 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 76, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 161 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 77, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 78, column: 5, text: 'acceptsIds := acceptsIds - { satellite }', field: 'stamping' },
-  /* 163 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 86, column: 8, text: 'not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last' },
-  /* 164 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 88, column: 12, text: 'isFor(entry.event, satellite)' },
-  /* 165 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 92, column: 10, text: 'ringOffset > 0' },
-  /* 166 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 96, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 78, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 168 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 191, column: 5, text: 'returnedCount := 0', field: 'found' },
-  /* 169 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 192, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
-  /* 170 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 194, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
-  /* 171 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 196, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 172 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 197, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 173 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 197, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 174 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 16, column: 5, text: 'transitionalSet := if transitionalSet == {} then survivors else transitionalSet & survivors', field: 'alike' },
-  /* 175 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 17, column: 5, text: 'part := first(transitionalSet)', field: 'part' },
-  /* 176 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 18, column: 5, text: 'inTransitional := true', field: 'ending' },
-  /* 177 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 21, column: 24, text: 'straggling := now', field: 'straggling' },
-  /* 178 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 25, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 179 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 26, column: 5, text: 'members := all', field: 'members' },
-  /* 180 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 27, column: 5, text: 'index := unsynchronised', field: 'index' },
-  /* 181 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 28, column: 5, text: 'inTransitional := false', field: 'ending' },
-  /* 182 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 29, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 183 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 30, column: 5, text: 'legacyParents := {}', field: 'older' },
-  /* 184 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 52, column: 10, text: 'done == ring', reason: 'the message belongs to an earlier ring' },
-  /* 185 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 53, column: 5, text: 'round := 0', field: 'round' },
-  /* 186 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 75, column: 10, text: 'now != quorate', reason: 'the quorum state is unchanged' },
-  /* 187 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 76, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 188 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 77, column: 8, text: 'reportedParents is Some(_)' },
-  /* 189 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 219, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 190 */ { kind: 'when', file, line: 218, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 191 */ { kind: 'assign', file, line: 219, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 192 */ { kind: 'when', file, line: 222, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
-  /* 193 */ { kind: 'if', file, line: 224, column: 12, text: 'reports == {}' },
-  /* 194 */ { kind: 'assign', file, line: 225, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
-  /* 195 */ { kind: 'assign', file, line: 227, column: 9, text: 'reports[from] := summary', field: 'reports' },
-  /* 196 */ { kind: 'when', file, line: 231, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
-  /* 197 */ { kind: 'assign', file, line: 232, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 198 */ { kind: 'if', file, line: 233, column: 12, text: 'complete' },
-  /* 199 */ { kind: 'if', file, line: 237, column: 12, text: 'source == None' },
-  /* 200 */ { kind: 'when', file, line: 248, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 201 */ { kind: 'assign', file, line: 249, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 202 */ { kind: 'if', file, line: 254, column: 12, text: 'quorum()' },
-  /* 203 */ { kind: 'when', file, line: 264, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 204 */ { kind: 'assign', file, line: 265, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 205 */ { kind: 'assign', file, line: 266, column: 5, text: 'at := here()', field: 'at' },
-  /* 206 */ { kind: 'where', file, line: 270, column: 39, text: 'ownerOf(s) == Claimed(parent: from, epoch: epoch)' },
-  /* 207 */ { kind: 'where', file, line: 276, column: 30, text: 'isOwner(from, s, epoch)' },
-  /* 208 */ { kind: 'if', file, line: 277, column: 12, text: 'ownerOf(s) is Held(_, _)' },
-  /* 209 */ { kind: 'assign', file, line: 278, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 210 */ { kind: 'where', file, line: 282, column: 41, text: 'isOwner(from, s, epoch)' },
-  /* 211 */ { kind: 'assign', file, line: 284, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 212 */ { kind: 'where', file, line: 288, column: 46, text: 'isOwner(from, s, epoch) and part == None' },
-  /* 213 */ { kind: 'if', file, line: 292, column: 12, text: 'from == self' },
-  /* 214 */ { kind: 'if', file, line: 298, column: 12, text: 'from == self' },
-  /* 215 */ { kind: 'if', file, line: 305, column: 12, text: 'not quorum()' },
-  /* 216 */ { kind: 'if', file, line: 311, column: 8, text: 'intact and content != RestartSync' },
-  /* 217 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 59, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 218 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 61, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 219 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 62, column: 8, text: 'uneven()' },
-  /* 220 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 67, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 221 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 68, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 222 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 78, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 223 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 80, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 224 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 82, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
-  /* 225 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 83, column: 8, text: 'uneven()' },
-  /* 226 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 92, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 227 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 94, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 228 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 95, column: 8, text: 'not uneven()' },
-  /* 229 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 95, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 230 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 231 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 131, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
-  /* 232 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 133, column: 10, text: 'k.processes != {}' },
-  /* 233 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 139, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
-  /* 234 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 141, column: 26, text: 'directory := withProcesses(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 235 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 19, column: 8, text: 'reportedParents != Some(config.parents)' },
-  /* 236 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 65, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 237 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 11, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
-  /* 238 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 12, column: 5, text: 'sessions[peer].outbox := Some(outbox)', field: 'sessions' },
-  /* 239 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 13, column: 5, text: 'acceptsIds := acceptsIds + { peer }', field: 'stamping' },
-  /* 240 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 18, column: 10, text: 'get(sessions, peer) is Some(session) and session.epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 241 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 18, column: 51, text: 'session.epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 242 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 20, column: 5, text: 'sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }', field: 'sessions' },
-  /* 243 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 31, column: 10, text: 'isRelayed(numbered.payload)', reason: 'satellites may not send this payload' },
-  /* 244 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 32, column: 10, text: 'get(sessions, peer) is Some(session) and session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 245 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 32, column: 51, text: 'session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 246 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 45, column: 10, text: 'get(sessions, peer) == None or sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 247 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 53, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 47 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 84, column: 10, text: 'reports != {} and awaited - legacyParents subset keys(reports)', reason: 'some reports are still missing' },
+  /* 48 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 86, column: 8, text: 'members - legacyParents subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 49 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 90, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 50 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 91, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
+  /* 51 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 116, column: 8, text: 'index < 0' },
+  /* 52 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 116, column: 20, text: 'index := 0', field: 'index' },
+  /* 53 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 117, column: 8, text: 'not inTransitional' },
+  /* 54 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 118, column: 7, text: 'transitionalSet := {}', field: 'alike' },
+  /* 55 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 119, column: 7, text: 'part := None', field: 'part' },
+  /* 56 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 121, column: 8, text: 'quorum()' },
+  /* 57 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 122, column: 7, text: 'ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })', field: 'lead' },
+  /* 58 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 126, column: 8, text: 'forgets or best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best)' },
+  /* 59 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 131, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 60 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 136, column: 10, text: 'theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch' },
+  /* 61 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 142, column: 5, text: 'known := { s: k with { owner: ownerAfterSync(s, k.owner), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 62 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 146, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 63 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 147, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 64 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 148, column: 8, text: 'quorum()' },
+  /* 65 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 169, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
+  /* 66 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 170, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 67 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 176, column: 5, text: 'become Acting', field: 'phase' },
+  /* 68 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 180, column: 5, text: 'intact := true', field: 'intact' },
+  /* 69 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 181, column: 5, text: 'membersAt := members', field: 'membersAt' },
+  /* 70 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 182, column: 5, text: 'missedAt := None', field: 'lapsed' },
+  /* 71 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 183, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
+  /* 72 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 184, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 73 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 186, column: 10, text: 'ownerOf(s) != Held(parent: self, epoch: session.epoch)' },
+  /* 74 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 189, column: 8, text: 'whole' },
+  /* 75 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 193, column: 8, text: 'not whole' },
+  /* 76 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 198, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 77 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 200, column: 12, text: 'parent == self and s not in open' },
+  /* 78 */ { kind: 'where', file: 'spec/satellite/parent/sync.mu', line: 205, column: 44, text: 'known[s].tried == {} and s not in members' },
+  /* 79 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 210, column: 10, text: 'k.owner == NoParent' },
+  /* 80 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 212, column: 12, text: 'k.tried == {}' },
+  /* 81 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 216, column: 8, text: 'reserves() != {}' },
+  /* 82 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 218, column: 12, text: 'k.owner is Held(_, _) and parentOf(k.owner) ?? self in drained' },
+  /* 83 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 228, column: 5, text: 'become Idle', field: 'phase' },
+  /* 84 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 229, column: 5, text: 'intact := false', field: 'intact' },
+  /* 85 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 231, column: 5, text: 'known := { s: k with { owner: NoParent } for s, k in known }', field: 'known' },
+  /* 86 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 260, column: 10, text: 'was != now', reason: 'they know' },
+  /* 87 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 265, column: 5, text: 'directory := withProcesses(directory, satellite, now)', field: 'directory' },
+  /* 88 */ { kind: 'when', file: 'spec/satellite/parent/legacy.mu', line: 12, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'the report belongs to an earlier ring, or is another parent\'s answer' },
+  /* 89 */ { kind: 'if', file: 'spec/satellite/parent/legacy.mu', line: 14, column: 8, text: 'legacyParents == {}' },
+  /* 90 */ { kind: 'assign', file: 'spec/satellite/parent/legacy.mu', line: 20, column: 5, text: 'legacyParents := legacyParents + { from }', field: 'older' },
+  /* 91 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 17, column: 10, text: 'k.incarnation == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
+  /* 92 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 18, column: 10, text: 'numbered.number == k.deliveredUpTo + 1 or k.deliveredUpTo == uncounted', reason: 'the message is not the next in sequence' },
+  /* 93 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 20, column: 5, text: 'known[satellite].deliveredUpTo := numbered.number', field: 'known' },
+  /* 94 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 29, column: 8, text: 'isJoinOrLeave(payload) and not groupsOf(processes) subset groupsOf(was)' },
+  /* 95 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 35, column: 5, text: 'known[satellite].processes := processes', field: 'known' },
+  /* 96 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 36, column: 5, text: 'directory := withProcesses(directory, satellite, processes)', field: 'directory' },
+  /* 97 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 51, column: 10, text: 'isDuplicate(get(delivered, satellite), messageId, payload)' },
+  /* 98 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 55, column: 7, text: 'delivered[satellite] := laterId(get(delivered, satellite), messageId)', field: 'delivered' },
+  /* 99 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 107, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 100 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 109, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 101 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 110, column: 8, text: 'phase == Acting' },
+  /* 102 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 118, column: 5, text: 'missedAt := Some(here())', field: 'lapsed' },
+  /* 103 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 124, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 104 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 125, column: 15, text: 'isJoinOrLeave(payload)' },
+  /* 105 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 126, column: 9, text: 'directory := withProcesses(directory, from, withJoinOrLeave(processesOf(directory, from), payload))', field: 'directory' },
+  /* 106 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 159, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 107 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 160, column: 5, text: 'at := here()', field: 'at' },
+  /* 108 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 164, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
+  /* 109 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 166, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 110 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 167, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 111 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 173, column: 5, text: 'replayBuffer := append(replayBuffer, entry)', field: 'news' },
+  /* 112 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 174, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 113 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 175, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 114 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 176, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 115 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 177, column: 8, text: 'size(replayBuffer) > config.history or weight > config.weight' },
+  /* 116 */ { kind: 'while', file: 'spec/satellite/parent/replay-buffer.mu', line: 186, column: 11, text: 'old + 1 < size(replayBuffer) and (size(replayBuffer) - old > most or rest > heaviest)' },
+  /* 117 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 190, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
+  /* 118 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 191, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 119 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 192, column: 5, text: 'dropped := replayBuffer[old - 1].sequence', field: 'dropped' },
+  /* 120 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 193, column: 5, text: 'replayBuffer := drop(replayBuffer, old)', field: 'news' },
+  /* 121 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 198, column: 5, text: 'replayBuffer := []', field: 'news' },
+  /* 122 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 199, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 123 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 200, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 124 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 201, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 125 */ { kind: 'where', file: 'spec/satellite/parent/replay-buffer.mu', line: 209, column: 48, text: 'recipients meets acceptsIds' },
+  /* 126 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 218, column: 12, text: 'recipients != {}' },
+  /* 127 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 235, column: 61, text: 'satellite in satellites' },
+  /* 128 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 24, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 129 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 25, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 130 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 31, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 131 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 34, column: 10, text: 'some != {}' },
+  /* 132 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 36, column: 8, text: 'unlisted != {}' },
+  /* 133 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 37, column: 8, text: 'reportedParents != Some(config.parents)' },
+  /* 134 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 42, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
+  /* 135 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 43, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 136 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 49, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 137 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 50, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 138 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 51, column: 5, text: 'known[satellite] := newEntry()', field: 'known' },
+  /* 139 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 57, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
+  /* 140 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 59, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 141 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 60, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 142 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 61, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 143 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 82, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 144 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 89, column: 8, text: 'refusal == None' },
+  /* 145 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 91, column: 40, text: 'parentOf(ownerOf(s)) != Some(parent)' },
+  /* 146 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 93, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 147 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 95, column: 16, text: 'parentOf(k.owner) == Some(parent)' },
+  /* 148 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 97, column: 14, text: 'exists s, k in known: k.owner is Held(_, _) and parentOf(k.owner) == Some(parent)' },
+  /* 149 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 101, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 150 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 105, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
+  /* 151 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 106, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 152 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 115, column: 10, text: 'not ownerOf(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
+  /* 153 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 116, column: 10, text: 'parentOf(ownerOf(satellite)) is Some(holder)', reason: 'it is absent' },
+  /* 154 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 117, column: 10, text: 'betterParent(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
+  /* 155 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 123, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 156 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 125, column: 7, text: 'handingOver := handingOver + { satellite }', field: 'parting' },
+  /* 157 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 71, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 158 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 72, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
+  /* 159 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 80, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 160 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 86, column: 8, text: 'satellite in open' },
+  /* 161 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 87, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 88, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 163 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 89, column: 5, text: 'acceptsIds := acceptsIds - { satellite }', field: 'stamping' },
+  /* 164 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 99, column: 8, text: 'not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last and size([entry for entry in later where isSentBy(entry.event, satellite)]) >= unacknowledged' },
+  /* 165 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 104, column: 12, text: 'isFor(entry.event, satellite)' },
+  /* 166 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 108, column: 10, text: 'ringOffset > 0' },
+  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 112, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 168 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 78, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 169 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 193, column: 5, text: 'returnedCount := 0', field: 'found' },
+  /* 170 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 194, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
+  /* 171 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 196, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
+  /* 172 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 198, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 173 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 199, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 174 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 199, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 175 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 16, column: 5, text: 'transitionalSet := if transitionalSet == {} then survivors else transitionalSet & survivors', field: 'alike' },
+  /* 176 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 17, column: 5, text: 'part := first(transitionalSet)', field: 'part' },
+  /* 177 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 18, column: 5, text: 'inTransitional := true', field: 'ending' },
+  /* 178 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 21, column: 24, text: 'straggling := now', field: 'straggling' },
+  /* 179 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 25, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 180 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 26, column: 5, text: 'members := all', field: 'members' },
+  /* 181 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 27, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 182 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 28, column: 5, text: 'inTransitional := false', field: 'ending' },
+  /* 183 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 29, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 184 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 30, column: 5, text: 'legacyParents := {}', field: 'older' },
+  /* 185 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 52, column: 10, text: 'done == ring', reason: 'the message belongs to an earlier ring' },
+  /* 186 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 53, column: 5, text: 'round := 0', field: 'round' },
+  /* 187 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 75, column: 5, text: 'blockingVotes := min(needed, expected - needed + 1)', field: 'blockingVotes' },
+  /* 188 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 76, column: 10, text: 'now != quorate', reason: 'the quorum state is unchanged' },
+  /* 189 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 77, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 190 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 78, column: 8, text: 'reportedParents is Some(_)' },
+  /* 191 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 239, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 192 */ { kind: 'when', file, line: 222, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 193 */ { kind: 'assign', file, line: 223, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 194 */ { kind: 'when', file, line: 226, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
+  /* 195 */ { kind: 'if', file, line: 228, column: 12, text: 'reports == {}' },
+  /* 196 */ { kind: 'assign', file, line: 229, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
+  /* 197 */ { kind: 'assign', file, line: 231, column: 9, text: 'reports[from] := summary', field: 'reports' },
+  /* 198 */ { kind: 'when', file, line: 235, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
+  /* 199 */ { kind: 'assign', file, line: 236, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 200 */ { kind: 'if', file, line: 237, column: 12, text: 'complete' },
+  /* 201 */ { kind: 'if', file, line: 241, column: 12, text: 'source == None' },
+  /* 202 */ { kind: 'when', file, line: 252, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 203 */ { kind: 'assign', file, line: 253, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 204 */ { kind: 'if', file, line: 258, column: 12, text: 'quorum()' },
+  /* 205 */ { kind: 'when', file, line: 268, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 206 */ { kind: 'assign', file, line: 269, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 207 */ { kind: 'assign', file, line: 270, column: 5, text: 'at := here()', field: 'at' },
+  /* 208 */ { kind: 'where', file, line: 274, column: 39, text: 'ownerOf(s) == Claimed(parent: from, epoch: epoch)' },
+  /* 209 */ { kind: 'where', file, line: 280, column: 30, text: 'isOwner(from, s, epoch)' },
+  /* 210 */ { kind: 'if', file, line: 281, column: 12, text: 'ownerOf(s) is Held(_, _)' },
+  /* 211 */ { kind: 'assign', file, line: 282, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 212 */ { kind: 'where', file, line: 286, column: 41, text: 'isOwner(from, s, epoch)' },
+  /* 213 */ { kind: 'assign', file, line: 288, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 214 */ { kind: 'where', file, line: 292, column: 46, text: 'isOwner(from, s, epoch) and part == None' },
+  /* 215 */ { kind: 'if', file, line: 296, column: 12, text: 'from == self' },
+  /* 216 */ { kind: 'if', file, line: 302, column: 12, text: 'from == self' },
+  /* 217 */ { kind: 'if', file, line: 309, column: 12, text: 'not quorum()' },
+  /* 218 */ { kind: 'if', file, line: 315, column: 8, text: 'intact and content != RestartSync' },
+  /* 219 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 62, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 220 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 64, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 221 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 65, column: 8, text: 'uneven()' },
+  /* 222 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 70, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 223 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 71, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 224 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 81, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 225 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 83, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 226 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 85, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
+  /* 227 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 86, column: 8, text: 'uneven()' },
+  /* 228 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 95, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 229 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 230 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 98, column: 8, text: 'not uneven()' },
+  /* 231 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 98, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 232 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 100, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 233 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 134, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
+  /* 234 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 136, column: 10, text: 'k.processes != {}' },
+  /* 235 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 142, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
+  /* 236 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 144, column: 26, text: 'directory := withProcesses(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 237 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 19, column: 8, text: 'reportedParents != Some(config.parents)' },
+  /* 238 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 65, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 239 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 11, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
+  /* 240 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 12, column: 5, text: 'sessions[peer].outbox := Some(outbox)', field: 'sessions' },
+  /* 241 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 13, column: 5, text: 'acceptsIds := acceptsIds + { peer }', field: 'stamping' },
+  /* 242 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 20, column: 10, text: 'get(sessions, peer) is Some(session) and session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
+  /* 243 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 20, column: 51, text: 'session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
+  /* 244 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 22, column: 10, text: '(get(known, peer) ?? newEntry()).firstEpoch != Some(outbox.firstEpoch)', reason: 'the table counts the satellite\'s messages' },
+  /* 245 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 24, column: 5, text: 'sessions[peer].outbox := Some(outbox with { acknowledged: upTo })', field: 'sessions' },
+  /* 246 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 10, text: 'get(sessions, peer) is Some(session) and session.epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 247 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 51, text: 'session.epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 248 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 31, column: 5, text: 'sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }', field: 'sessions' },
+  /* 249 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 42, column: 10, text: 'isRelayed(numbered.payload)', reason: 'satellites may not send this payload' },
+  /* 250 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 43, column: 10, text: 'get(sessions, peer) is Some(session) and session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 251 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 43, column: 51, text: 'session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 252 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 56, column: 10, text: 'get(sessions, peer) == None or sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 253 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 64, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2856,6 +2955,7 @@ const rules: Rules<ParentConfig, ParentState> = {
     { name: 'straggling', shape: { kind: 'bool' }, durable: false },
     { name: 'lead', source: 'ringOffset', shape: { kind: 'int' }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
+    { name: 'blockingVotes', shape: { kind: 'int' }, durable: false },
     { name: 'round', shape: { kind: 'int' }, durable: false },
     {
       name: 'offered',
@@ -2866,6 +2966,7 @@ const rules: Rules<ParentConfig, ParentState> = {
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: SyncReportShape }, durable: false },
     { name: 'older', source: 'legacyParents', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'at', shape: SequenceNumberShape, durable: false },
+    { name: 'membersAt', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'intact', shape: { kind: 'bool' }, durable: false },
     { name: 'came', source: 'lastEventAt', shape: SequenceNumberShape, durable: false },
     { name: 'lapsed', source: 'missedAt', shape: { kind: 'option', of: SequenceNumberShape }, durable: false },
@@ -2950,6 +3051,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
     | Orphaned
     | SatelliteLeft,
   messages: OutboxReport
+    | SentEarlier
     | Welcome
     | Upstream
     | Leaving
@@ -2974,7 +3076,15 @@ export const Parent: Machine<ParentConfig, ParentState, {
     { kind: 'record', name: 'stalled', tag: true, fields: [] },
     { kind: 'record', name: 'grace', tag: true, fields: [] },
   ],
-  receives: [OutboxReportShape, WelcomeShape, UpstreamShape, LeavingShape, SessionRefusedShape, StaleEpochShape],
+  receives: [
+    OutboxReportShape,
+    SentEarlierShape,
+    WelcomeShape,
+    UpstreamShape,
+    LeavingShape,
+    SessionRefusedShape,
+    StaleEpochShape,
+  ],
   hears: [
     TransitionalShape,
     StragglingShape,

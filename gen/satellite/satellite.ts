@@ -70,6 +70,7 @@ import { type RingQuorum, RingQuorumShape } from '../votequorum/messages.ts'
  * 3. The satellite numbers each message of its own processes and sends it in `Upstream`. It keeps the message until it is delivered
  * back.
  * 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
+ * Parents that have forgotten the satellite do not deliver those, because an earlier ring may have (`SentEarlier`).
  *
  * Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): epochs only increase (`later`),
  * as do the sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is
@@ -101,8 +102,8 @@ export type OutboxState = Rec & {
 }
 
 /**
- * The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
- * restarted since. Receivers recognise the duplicate by this id.
+ * The unique id of a satellite's message. A message is multicast again if only one partition delivered it. Receivers recognise the
+ * duplicate by this id.
  */
 export type MessageId = Rec & { /** firstEpoch */ readonly born: SequenceNumber; readonly number: number }
 
@@ -165,6 +166,12 @@ export type Upstream = Rec & { readonly kind: 'Up'; /** numbered */ readonly say
  */
 export type OutboxReport = Rec & { readonly kind: 'Owes'; /** outbox */ readonly debt: OutboxState }
 
+/**
+ * To the parent, after `OutboxReport`: the unacknowledged messages up to this number were sent in an earlier session, so they may have
+ * been delivered. Earlier versions do not send it.
+ */
+export type SentEarlier = Rec & { readonly kind: 'SentEarlier'; readonly upTo: number }
+
 /** To the parent: the satellite is shutting down. */
 export type Leaving = Rec & { readonly kind: 'Leaving' }
 
@@ -210,7 +217,9 @@ export type QuorumForwarded = Rec & { readonly kind: 'QuorumForwarded'; readonly
 /** The satellite has received all its events up to this sequence number. */
 export type Reached = Rec & { readonly kind: 'Reached'; /** sequence */ readonly place: SequenceNumber }
 
-/** The events between the last delivery and this sequence number are permanently lost to this satellite. */
+/**
+ * Other nodes may have delivered events between this satellite's last delivery and this sequence number. It will not get them.
+ */
 export type Missed = Rec & { readonly kind: 'Missed'; /** sequence */ readonly place: SequenceNumber }
 
 /** From the runtime: the daemon is about to stop. */
@@ -403,6 +412,13 @@ export const OutboxReportShape: RecordShape = {
   fields: [{ name: 'debt', source: 'outbox', shape: OutboxStateShape }],
 }
 
+export const SentEarlierShape: RecordShape = {
+  kind: 'record',
+  name: 'SentEarlier',
+  tag: true,
+  fields: [{ name: 'upTo', shape: { kind: 'int' } }],
+}
+
 export const LeavingShape: RecordShape = { kind: 'record', name: 'Leaving', tag: true, fields: [] }
 
 export const RelayedShape: RecordShape = {
@@ -578,6 +594,7 @@ const SequenceNumber$ = maker<SequenceNumber>('ring', 'index', 'part')
 const SessionRefused$ = maker<SessionRefused>('kind', 'bond')
 const OutboxState$ = maker<OutboxState>('born', 'settled', 'changes')
 const OutboxReport$ = maker<OutboxReport>('kind', 'debt')
+const SentEarlier$ = maker<SentEarlier>('kind', 'upTo')
 const Welcome$ = maker<Welcome>('kind', 'bond', 'life', 'last', 'own')
 const Attached$ = maker<Attached>('kind', 'parent', 'bond')
 const StaleEpoch$ = maker<StaleEpoch>('kind', 'bond', 'reached')
@@ -681,6 +698,8 @@ export interface SatelliteState {
   /** ownProcesses */ readonly own: SortedSet<GroupPid>
   /** The number of the last message that its processes sent. */
   readonly count: number
+  /** The number of the last of them that a parent was sent. */
+  readonly sentUpTo: number
   /** Its messages that have not been delivered back yet, oldest first. */
   /** outbox */ readonly owed: List<NumberedMessage>
   /** The first epoch of this incarnation. */
@@ -713,6 +732,7 @@ function fresh({ self }: SatelliteGiven): SatelliteState {
     members: emptySet<NodeId>(),
     own: emptySet<GroupPid>(),
     count: 0,
+    sentUpTo: 0,
     owed: List.of<NumberedMessage>(),
     born: null,
     heard: emptyMap<NodeId, MessageId>(),
@@ -733,6 +753,7 @@ function copy(state: SatelliteState): Open<SatelliteState> {
     members: state.members,
     own: state.own,
     count: state.count,
+    sentUpTo: state.sentUpTo,
     owed: state.owed,
     born: state.born,
     heard: state.heard,
@@ -778,28 +799,28 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
 
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(9, int(state.life + 1, '214:29'))
+  state.life = x.wrote(10, int(state.life + 1, '220:29'))
 }
 
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
   const reached = precedes(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
   const other: NodeId | null = (state.parent === peer ? null : state.parent) as NodeId | null
-  if (x.asked(10, precedes(reached, theirs) && !state.leaving)) {
-    if (x.asked(11, other !== null)) {
+  if (x.asked(11, precedes(reached, theirs) && !state.leaving)) {
+    if (x.asked(12, other !== null)) {
       x.send(SessionRefused$({ kind: 'Taken', bond: state.bond }), other ?? peer)
     }
-    state.bond = x.wrote(12, theirs)
-    if (x.asked(13, state.parent === null && same(theirs.ring, state.latest))) {
+    state.bond = x.wrote(13, theirs)
+    if (x.asked(14, state.parent === null && same(theirs.ring, state.latest))) {
       reportQuorum(x, true)
     }
-    state.parent = x.wrote(14, peer)
-    x.become(15, 'Bound')
+    state.parent = x.wrote(15, peer)
+    x.become(16, 'Bound')
     const acknowledged: number = size(state.owed) === 0
       ? state.count
-      : int(itemAt(state.owed, 0, '227:58').number - 1, '227:58')
+      : int(itemAt(state.owed, 0, '233:58').number - 1, '233:58')
     const changes = new List<NumberedMessage>(state.owed.items.filter(s => isJoinOrLeave(s.payload)))
-    state.born = x.wrote(16, state.born ?? theirs)
+    state.born = x.wrote(17, state.born ?? theirs)
     x.send(
       OutboxReport$({
         kind: 'Owes',
@@ -807,13 +828,16 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
       }),
       peer,
     )
+    if (x.asked(18, state.sentUpTo > acknowledged)) {
+      x.send(SentEarlier$({ kind: 'SentEarlier', upTo: state.sentUpTo }), peer)
+    }
     x.send(Welcome$({ kind: 'Welcome', bond: theirs, life: state.life, last: state.last, own: state.own }), peer)
     x.emit(Attached$({ kind: 'Attached', parent: peer, bond: theirs }))
     for (const numbered of state.owed.items) {
       sendUpstream(x, numbered)
     }
   } else {
-    if (x.asked(17, other === null && !state.leaving)) {
+    if (x.asked(19, other === null && !state.leaving)) {
       x.send(StaleEpoch$({ kind: 'Ahead', bond: theirs, reached }), peer)
     }
     x.send(SessionRefused$({ kind: 'Taken', bond: theirs }), peer)
@@ -822,20 +846,20 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
 
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(18, state.parent === peer)) return x.refuse(18) // the peer is not the current parent
+  if (!x.asked(20, state.parent === peer)) return x.refuse(20) // the peer is not the current parent
   detach(x)
 }
 
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
-  if (!x.asked(19, state.parent === peer)) return x.refuse(19) // the peer is not the current parent
+  if (!x.asked(21, state.parent === peer)) return x.refuse(21) // the peer is not the current parent
   detach(x)
 }
 
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
-  if (!x.asked(20, !state.leaving)) return x.refuse(20) // the satellite is already shutting down
-  state.leaving = x.wrote(21, true)
+  if (!x.asked(22, !state.leaving)) return x.refuse(22) // the satellite is already shutting down
+  state.leaving = x.wrote(23, true)
   const p = state.parent
   if (p !== null) {
     x.send(Leaving$({ kind: 'Leaving' }), p)
@@ -868,10 +892,10 @@ function onDownstream(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(22, state.parent === peer)) return x.refuse(22) // the peer is not the current parent
-  state.last = x.wrote(23, sequence)
+  if (!x.asked(24, state.parent === peer)) return x.refuse(24) // the peer is not the current parent
+  state.last = x.wrote(25, sequence)
   x.emit(Reached$({ kind: 'Reached', place: sequence }))
-  if (x.asked(24, from2 === self)) {
+  if (x.asked(26, from2 === self)) {
     acknowledge(x, payload, number2)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
@@ -883,13 +907,15 @@ function onRelayed(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(25, state.parent === peer)) return x.refuse(25) // the peer is not the current parent
-  state.last = x.wrote(26, sequence)
+  if (!x.asked(27, state.parent === peer)) return x.refuse(27) // the peer is not the current parent
+  state.last = x.wrote(28, sequence)
   x.emit(Reached$({ kind: 'Reached', place: sequence }))
-  // the message was delivered before a gap
-  if (!x.asked(27, !isDuplicate(get(state.heard, from2), messageId, payload))) return x.refuse(27)
-  state.heard = x.wrote(28, put(state.heard, from2, laterId(get(state.heard, from2), messageId)))
-  if (x.asked(29, from2 === self)) {
+  if (x.asked(29, isDuplicate(get(state.heard, from2), messageId, payload))) {
+    x.emit(Missed$({ kind: 'Missed', place: sequence }))
+    return
+  }
+  state.heard = x.wrote(30, put(state.heard, from2, laterId(get(state.heard, from2), messageId)))
+  if (x.asked(31, from2 === self)) {
     acknowledge(x, payload, messageId.number)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
@@ -897,8 +923,8 @@ function onRelayed(
 
 function onWatermark(x: SatelliteWork, { place: sequence }: Watermark, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(30, state.parent === peer)) return x.refuse(30) // the peer is not the current parent
-  state.last = x.wrote(31, sequence)
+  if (!x.asked(32, state.parent === peer)) return x.refuse(32) // the peer is not the current parent
+  state.last = x.wrote(33, sequence)
 }
 
 /** Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG. */
@@ -908,33 +934,33 @@ function onGroupSnapshot(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(32, state.parent === peer)) return x.refuse(32) // the peer is not the current parent
-  state.last = x.wrote(33, sequence)
-  if (x.asked(34, gap)) {
+  if (!x.asked(34, state.parent === peer)) return x.refuse(34) // the peer is not the current parent
+  state.last = x.wrote(35, sequence)
+  if (x.asked(36, gap)) {
     x.emit(Missed$({ kind: 'Missed', place: sequence }))
   }
   for (const numbered of state.owed.items) {
-    if (x.asked(35, numbered.number <= deliveredUpTo)) {
+    if (x.asked(37, numbered.number <= deliveredUpTo)) {
       acknowledge(x, numbered.payload, numbered.number)
       x.emit(Deliver$({ kind: 'Deliver', payload: numbered.payload, from: self }))
-      if (x.asked(36, gap)) {
+      if (x.asked(38, gap)) {
         x.emit(Missed$({ kind: 'Missed', place: sequence }))
       }
     }
   }
   const fresh2 = gap || !same(ring, state.latest)
-  if (x.asked(37, fresh2)) {
+  if (x.asked(39, fresh2)) {
     x.emit(Transitional$({ kind: 'Transitional', ring, members: intersect(state.members, all) }))
     x.emit(Regular$({ kind: 'Regular', ring, members: all }))
   }
-  state.latest = x.wrote(38, ring)
-  state.members = x.wrote(39, all)
+  state.latest = x.wrote(40, ring)
+  state.members = x.wrote(41, all)
   for (const [n, theirs] of pairs(processes)) {
     x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: theirs }), from: n }))
   }
   x.emit(Activate$({ kind: 'Activate', service: 2 }))
   reportQuorum(x, true)
-  if (x.asked(40, fresh2)) {
+  if (x.asked(42, fresh2)) {
     x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   }
   for (const numbered2 of state.owed.items) {
@@ -968,7 +994,7 @@ function reportQuorum(x: SatelliteWork, quorate: boolean): void {
  */
 function enqueue(x: SatelliteWork, payload: Payload): void {
   const { state } = x
-  state.count = x.wrote(3, int(state.count + 1, '296:14'))
+  state.count = x.wrote(3, int(state.count + 1, '303:14'))
   const numbered = NumberedMessage$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(4, append(state.owed, numbered))
   sendUpstream(x, numbered)
@@ -984,14 +1010,15 @@ function sendUpstream(x: SatelliteWork, numbered: NumberedMessage): void {
   if (p !== null) {
     if (!x.asked(6, state.last !== null)) return // the message waits for a parent and its first snapshot
     x.send(Upstream$({ kind: 'Up', saying: numbered }), p)
+    state.sentUpTo = x.wrote(7, Math.max(state.sentUpTo, numbered.number))
   } else {}
 }
 
 /** Handles one of this satellite's own messages that has been delivered back. */
 function acknowledge(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
-  state.owed = x.wrote(7, new List<NumberedMessage>(state.owed.items.filter(s => s.number !== number2)))
-  state.own = x.wrote(8, withJoinOrLeave(state.own, payload))
+  state.owed = x.wrote(8, new List<NumberedMessage>(state.owed.items.filter(s => s.number !== number2)))
+  state.own = x.wrote(9, withJoinOrLeave(state.own, payload))
 }
 
 const settings: Settings<SatelliteConfig> = {
@@ -1001,47 +1028,49 @@ const settings: Settings<SatelliteConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 255, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 256, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'if', file, line: 259, column: 8, text: 'armed(leaveTimeout)' },
-  /* 3 */ { kind: 'assign', file, line: 296, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 4 */ { kind: 'assign', file, line: 298, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
-  /* 5 */ { kind: 'when', file, line: 304, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 6 */ { kind: 'when', file, line: 304, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 7 */ { kind: 'assign', file, line: 330, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
-  /* 8 */ { kind: 'assign', file, line: 331, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
-  /* 9 */ { kind: 'assign', file, line: 214, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
-  /* 10 */ { kind: 'if', file, line: 219, column: 8, text: 'precedes(reached, theirs) and not leaving' },
-  /* 11 */ { kind: 'if', file, line: 221, column: 10, text: 'other != None' },
-  /* 12 */ { kind: 'assign', file, line: 222, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
-  /* 13 */ { kind: 'if', file, line: 224, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 14 */ { kind: 'assign', file, line: 225, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 15 */ { kind: 'assign', file, line: 226, column: 7, text: 'become Bound', field: 'phase' },
-  /* 16 */ { kind: 'assign', file, line: 229, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
-  /* 17 */ { kind: 'if', file, line: 237, column: 10, text: 'other == None and not leaving' },
-  /* 18 */ { kind: 'when', file, line: 243, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 19 */ { kind: 'when', file, line: 248, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 20 */ { kind: 'when', file, line: 266, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
-  /* 21 */ { kind: 'assign', file, line: 267, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 22 */ { kind: 'when', file, line: 311, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 23 */ { kind: 'assign', file, line: 312, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 24 */ { kind: 'if', file, line: 314, column: 8, text: 'from == self' },
-  /* 25 */ { kind: 'when', file, line: 318, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 26 */ { kind: 'assign', file, line: 319, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 27 */ { kind: 'when', file, line: 321, column: 10, text: 'not isDuplicate(get(deliveredIds, from), messageId, payload)', reason: 'the message was delivered before a gap' },
-  /* 28 */ { kind: 'assign', file, line: 322, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
-  /* 29 */ { kind: 'if', file, line: 323, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'when', file, line: 335, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 31 */ { kind: 'assign', file, line: 336, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 32 */ { kind: 'when', file, line: 342, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 33 */ { kind: 'assign', file, line: 343, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 34 */ { kind: 'if', file, line: 344, column: 8, text: 'gap' },
-  /* 35 */ { kind: 'if', file, line: 347, column: 10, text: 'numbered.number <= deliveredUpTo' },
-  /* 36 */ { kind: 'if', file, line: 350, column: 12, text: 'gap' },
-  /* 37 */ { kind: 'if', file, line: 355, column: 8, text: 'fresh' },
-  /* 38 */ { kind: 'assign', file, line: 359, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 39 */ { kind: 'assign', file, line: 360, column: 5, text: 'members := all', field: 'members' },
-  /* 40 */ { kind: 'if', file, line: 364, column: 8, text: 'fresh' },
+  /* 0 */ { kind: 'assign', file, line: 262, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 263, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'if', file, line: 266, column: 8, text: 'armed(leaveTimeout)' },
+  /* 3 */ { kind: 'assign', file, line: 303, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 4 */ { kind: 'assign', file, line: 305, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
+  /* 5 */ { kind: 'when', file, line: 311, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 6 */ { kind: 'when', file, line: 311, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 7 */ { kind: 'assign', file, line: 313, column: 5, text: 'sentUpTo := max(sentUpTo, numbered.number)', field: 'sentUpTo' },
+  /* 8 */ { kind: 'assign', file, line: 342, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
+  /* 9 */ { kind: 'assign', file, line: 343, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
+  /* 10 */ { kind: 'assign', file, line: 220, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
+  /* 11 */ { kind: 'if', file, line: 225, column: 8, text: 'precedes(reached, theirs) and not leaving' },
+  /* 12 */ { kind: 'if', file, line: 227, column: 10, text: 'other != None' },
+  /* 13 */ { kind: 'assign', file, line: 228, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
+  /* 14 */ { kind: 'if', file, line: 230, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 15 */ { kind: 'assign', file, line: 231, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 16 */ { kind: 'assign', file, line: 232, column: 7, text: 'become Bound', field: 'phase' },
+  /* 17 */ { kind: 'assign', file, line: 235, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
+  /* 18 */ { kind: 'if', file, line: 239, column: 10, text: 'sentUpTo > acknowledged' },
+  /* 19 */ { kind: 'if', file, line: 244, column: 10, text: 'other == None and not leaving' },
+  /* 20 */ { kind: 'when', file, line: 250, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 21 */ { kind: 'when', file, line: 255, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 22 */ { kind: 'when', file, line: 273, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
+  /* 23 */ { kind: 'assign', file, line: 274, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 24 */ { kind: 'when', file, line: 319, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 25 */ { kind: 'assign', file, line: 320, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 26 */ { kind: 'if', file, line: 322, column: 8, text: 'from == self' },
+  /* 27 */ { kind: 'when', file, line: 326, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 28 */ { kind: 'assign', file, line: 327, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 29 */ { kind: 'if', file, line: 330, column: 8, text: 'isDuplicate(get(deliveredIds, from), messageId, payload)' },
+  /* 30 */ { kind: 'assign', file, line: 334, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
+  /* 31 */ { kind: 'if', file, line: 335, column: 8, text: 'from == self' },
+  /* 32 */ { kind: 'when', file, line: 347, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 33 */ { kind: 'assign', file, line: 348, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 34 */ { kind: 'when', file, line: 354, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 35 */ { kind: 'assign', file, line: 355, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 36 */ { kind: 'if', file, line: 356, column: 8, text: 'gap' },
+  /* 37 */ { kind: 'if', file, line: 359, column: 10, text: 'numbered.number <= deliveredUpTo' },
+  /* 38 */ { kind: 'if', file, line: 362, column: 12, text: 'gap' },
+  /* 39 */ { kind: 'if', file, line: 367, column: 8, text: 'fresh' },
+  /* 40 */ { kind: 'assign', file, line: 371, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 41 */ { kind: 'assign', file, line: 372, column: 5, text: 'members := all', field: 'members' },
+  /* 42 */ { kind: 'if', file, line: 376, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {
@@ -1054,6 +1083,7 @@ const rules: Rules<SatelliteConfig, SatelliteState> = {
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'own', source: 'ownProcesses', shape: { kind: 'set', of: GroupPidShape }, durable: false },
     { name: 'count', shape: { kind: 'int' }, durable: false },
+    { name: 'sentUpTo', shape: { kind: 'int' }, durable: false },
     { name: 'owed', source: 'outbox', shape: { kind: 'list', of: NumberedMessageShape }, durable: false },
     { name: 'born', source: 'firstEpoch', shape: { kind: 'option', of: SequenceNumberShape }, durable: false },
     {
@@ -1091,6 +1121,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
     | Upstream
     | SessionRefused
     | OutboxReport
+    | SentEarlier
     | Welcome
     | StaleEpoch
     | Leaving,
@@ -1105,7 +1136,15 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   timers: [{ kind: 'record', name: 'farewell', source: 'leaveTimeout', tag: true, fields: [] }],
   receives: [HelloShape, ReleaseShape, DownstreamShape, RelayedShape, WatermarkShape, GroupSnapshotShape],
   hears: [LostShape, LeaveParentShape, MulticastShape],
-  sends: [UpstreamShape, SessionRefusedShape, OutboxReportShape, WelcomeShape, StaleEpochShape, LeavingShape],
+  sends: [
+    UpstreamShape,
+    SessionRefusedShape,
+    OutboxReportShape,
+    SentEarlierShape,
+    WelcomeShape,
+    StaleEpochShape,
+    LeavingShape,
+  ],
   emits: [
     DetachedShape,
     ParentLeftShape,

@@ -106,3 +106,9 @@ fn isFor(event: LogEvent, satellite: Node): bool = match event {
   Installed(_, _, _) => true
   JoinSnapshot(joiner, _, _, _) => joiner == satellite
 }
+
+/// Whether the event is a message that the satellite has sent.
+fn isSentBy(event: LogEvent, satellite: Node): bool = match event {
+  GroupDelivery(_, from, number, _, _) => from == satellite and number > 0
+  _ => false
+}

@@ -104,6 +104,8 @@ machine Parent {
     ringOffset as "lead": int = 0
     /// The local votequorum's verdict. Decisions use `quorum()` instead, which holds if every parent has reported quorum.
     quorate: bool = false
+    /// So many votes are a quorum, or leave the others without one.
+    blockingVotes: int = 1
     /// Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began.
     round: int = 0
     /// The value of `config.parents` in this parent's report, or `None` if it has not reported in this round.
@@ -114,6 +116,8 @@ machine Parent {
     legacyParents as "older": set<Node> = {}
     /// The latest sequence number at which this parent had the complete state of a quorate ring.
     at: SequenceNumber = SequenceNumber(ring: Ring(rep: self, seq: 0), index: 0, part: None)
+    /// The members of that ring.
+    membersAt: set<Node> = {}
     /// The table is still as it was at `at`. The loss of quorum makes this false.
     intact: bool = false
     /// The sequence number of the latest log entry before this round, or `missedAt` if that is later. It is reported as `lastEventAt`.

@@ -15,6 +15,7 @@
 /// 3. The satellite numbers each message of its own processes and sends it in `Upstream`. It keeps the message until it is delivered
 ///    back.
 /// 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
+///    Parents that have forgotten the satellite do not deliver those, because an earlier ring may have (`SentEarlier`).
 ///
 /// Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): epochs only increase (`later`),
 /// as do the sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is
@@ -44,8 +45,8 @@ type OutboxState as "Debt" = {
   changes: list<NumberedMessage>
 }
 
-/// The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
-/// restarted since. Receivers recognise the duplicate by this id.
+/// The unique id of a satellite's message. A message is multicast again if only one partition delivered it. Receivers recognise the
+/// duplicate by this id.
 type MessageId as "Stamp" = { firstEpoch as "born": SequenceNumber, number: int }
 
 // ------------------------------------------------------------------ between a parent and a satellite
@@ -82,6 +83,9 @@ message Release
 message Upstream as "Up"(numbered as "saying": NumberedMessage)
 /// To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier versions do not send it.
 message OutboxReport as "Owes"(outbox as "debt": OutboxState)
+/// To the parent, after `OutboxReport`: the unacknowledged messages up to this number were sent in an earlier session, so they may have
+/// been delivered. Earlier versions do not send it.
+message SentEarlier(upTo: int)
 /// To the parent: the satellite is shutting down.
 message Leaving
 /// From the parent: `Downstream` with a `MessageId`, used if both the sending and the receiving satellite have sent `OutboxReport`.
@@ -103,7 +107,7 @@ signal Detached
 signal QuorumForwarded(verdict: RingQuorum)
 /// The satellite has received all its events up to this sequence number.
 signal Reached(sequence as "place": SequenceNumber)
-/// The events between the last delivery and this sequence number are permanently lost to this satellite.
+/// Other nodes may have delivered events between this satellite's last delivery and this sequence number. It will not get them.
 signal Missed(sequence as "place": SequenceNumber)
 /// From the runtime: the daemon is about to stop.
 signal LeaveParent
@@ -199,6 +203,8 @@ machine Satellite {
     ownProcesses as "own": set<GroupPid> = {}
     /// The number of the last message that its processes sent.
     count: int = 0
+    /// The number of the last of them that a parent was sent.
+    sentUpTo: int = 0
     /// Its messages that have not been delivered back yet, oldest first.
     outbox as "owed": list<NumberedMessage> = []
     /// The first epoch of this incarnation.
@@ -230,6 +236,7 @@ machine Satellite {
       send OutboxReport(
         outbox: OutboxState(firstEpoch: firstEpoch ?? theirs, acknowledged: acknowledged, changes: changes)
       ) to peer
+      if sentUpTo > acknowledged { send SentEarlier(upTo: sentUpTo) to peer }
       send Welcome(epoch: theirs, incarnation: incarnation, last: last, processes: ownProcesses) to peer
       emit Attached(parent: peer, epoch: theirs)
       for numbered in outbox { sendUpstream(numbered) }
@@ -303,6 +310,7 @@ machine Satellite {
   routine sendUpstream(numbered: NumberedMessage) {
     when parent is Some(p) and last is Some(_) else "the message waits for a parent and its first snapshot"
     send Upstream(numbered) to p
+    sentUpTo := max(sentUpTo, numbered.number)
   }
 
   // ---------------------------------------------------------------- incoming events
@@ -318,7 +326,11 @@ machine Satellite {
     when parent == Some(peer) else "the peer is not the current parent"
     last := Some(sequence)
     emit Reached(sequence)
-    when not isDuplicate(get(deliveredIds, from), messageId, payload) else "the message was delivered before a gap"
+    // The message was delivered here before a gap, but other nodes deliver it now.
+    if isDuplicate(get(deliveredIds, from), messageId, payload) {
+      emit Missed(sequence)
+      return
+    }
     deliveredIds[from] := laterId(get(deliveredIds, from), messageId)
     if from == self { acknowledge(payload, messageId.number) }
     emit Deliver(payload, from: from)

@@ -199,7 +199,7 @@ model SatellitesLeave of SatelliteFleetRules {
   within ring: forall p in parents: no s, k in p.known: k.gone and k.owner != NoParent
   always known: Presence.stopped subset Presence.departed
   sometimes moved: Presence.stopped != {}
-  expect holds, distinct 1_186
+  expect holds, distinct 1_215
 }
 
 /// One ring member is not a parent, and a peer without a session sends messages.
@@ -307,5 +307,5 @@ model SatellitesRelisted of SatellitesReloads {
   within linked: forall p in parents: forall o in order: connected(p, o)
   always eventually comes: true
   always eventually goes: true
-  expect holds, distinct 20_158
+  expect holds, distinct 21_959
 }

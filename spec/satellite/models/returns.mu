@@ -63,7 +63,7 @@ model SatellitesKilled of SatelliteReturnRules {
       and 3 in keys(Forwarded.quorate)
       and forall p in parents: get(Presence.members, p.id) == Some({ 3 })
   sometimes moved: 3.incarnation == 2 and 3.ownProcesses != {}
-  expect holds, distinct 335_912
+  expect holds, distinct 347_086
 }
 
 /// The satellite loses its only parent twice, leaves its group each time, and rejoins when a retry reaches it.
@@ -80,5 +80,5 @@ model SatellitesComeBack of SatelliteReturnRules {
   fair weak deliver, heal, timers
   always eventually back: 2.outbox == [] and 2 in keys(Forwarded.quorate) and Presence.members[1] == { 2 }
   sometimes moved: Presence.departed == { 2 } and Beyond.missing == { 2 } and Presence.members[1] == { 2 }
-  expect holds, distinct 100_886
+  expect holds, distinct 108_934
 }

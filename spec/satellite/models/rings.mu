@@ -25,7 +25,7 @@ model SatellitesAmnesia of SatelliteRules {
   fair weak deliver
   always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate) and s.outbox == []
   assume within ring, stays, steady
-  expect holds, distinct 318
+  expect holds, distinct 397
 }
 
 /// The parent loses its state, and its next ring has the same id as the previous one.

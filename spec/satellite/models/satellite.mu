@@ -303,7 +303,7 @@ model SatelliteRules {
 
 /// Checks all properties of `SatelliteRules`.
 model Satellites32 of SatelliteRules {
-  expect holds, distinct 116_819
+  expect holds, distinct 118_091
 }
 
 /// A parent is partitioned from the others. It still has its satellites for a while, and releases them when it loses quorum.
@@ -316,14 +316,14 @@ model SatellitesPart of Satellites32 {
   always oneBond:
     forall a, b in parents:
       forall s, mine in a.sessions: a.id != b.id and s in keys(b.sessions) implies b.sessions[s].epoch != mine.epoch
-  expect holds, distinct 52_193
+  expect holds, distinct 53_955
 }
 
 /// A connection between a parent and a satellite breaks.
 model SatellitesCut of Satellites32 {
   world { crashes <= 0  cuts <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
-  expect holds, distinct 33_918
+  expect holds, distinct 34_594
 }
 
 /// A satellite restarts.
@@ -331,7 +331,7 @@ model SatellitesReboot of Satellites32 {
   world { crashes <= 0  reboots <= 1 }
   within ring: forall p in parents: forall o in order: connected(p, o)
   sometimes moved: exists s in satellites: s.incarnation == 2 and s.last is Some(_)
-  expect holds, distinct 787_459
+  expect holds, distinct 791_099
 }
 
 /// Liveness: a satellite that loses its parent is adopted by another.
@@ -354,7 +354,7 @@ model SatellitesForget of Satellites32 {
   }
   monitors Bonds, Forwarded, Beyond
   sometimes told: Beyond.missing != {}
-  expect holds, distinct 1_340_872
+  expect holds, distinct 1_353_832
 }
 
 /// A process on a parent multicasts during a membership change.
@@ -412,7 +412,7 @@ model SatellitesRestart of SatelliteRules {
   fair weak deliver
   always eventually heard: forall s in satellites: s.outbox == []
   assume within ring, steady
-  expect holds, distinct 6_799
+  expect holds, distinct 8_080
 }
 
 /// A satellite's message is delivered to the other satellite, but a broken connection keeps it from its sender. Then all parents restart.
@@ -425,7 +425,7 @@ model SatellitesRetold of SatellitesRestart {
     forall p in parents:
       p.index <= 9 and (forall s in satellites: s.id == 2 or connected(p, s)) and forall o in order: connected(p, o)
   always eventually heard: true
-  expect holds, distinct 75_867
+  expect holds, distinct 88_023
 }
 
 /// Combines crashes, restarts, broken connections and partitions, for random walks.

@@ -12,13 +12,13 @@ mutant AssignsToItself of Parent on Satellites32 {
 
 /// The events that a satellite has missed are replayed in reverse.
 mutant ReplaysBackwards of Parent on OnAnyConnection {
-  change `for entry in drop(replayBuffer, received)` to `for entry in reverse(drop(replayBuffer, received))`
+  change `for entry in later {` to `for entry in reverse(later) {`
   caught by onwards
 }
 
 /// A message that a satellite sends again is delivered again.
 mutant DeliversResent of Parent on OnAnyConnection {
   change `numbered.number == k.deliveredUpTo + 1 or` to `numbered.number <= k.deliveredUpTo + 1 or`
-  change `when not isDuplicate(get(delivered, satellite), messageId, payload) else "the message was delivered here on another ring"` to ``
+  change `isDuplicate(get(delivered, satellite), messageId, payload)` to `false`
   caught by once
 }

@@ -84,16 +84,18 @@ mutant CountsFromOne of Parent on SatellitesRestart {
   caught by heard
 }
 
-/// A satellite delivers the duplicates that restarted parents forward.
+/// A satellite delivers the duplicates that restarted parents forward. They do so if the sender, as in earlier versions, does not send
+/// `SentEarlier`.
 mutant DeliversAgain of Satellite on SatellitesRetold {
-  change `when not isDuplicate(get(deliveredIds, from), messageId, payload)
-    else "the message was delivered before a gap"` to ``
+  change `isDuplicate(get(deliveredIds, from), messageId, payload)` to `false`
+  change `sentUpTo > acknowledged` to `false`
   caught by once
 }
 
-/// A parent multicasts a satellite's message before it knows the satellite's incarnation.
+/// A parent multicasts a satellite's message before it knows the satellite's incarnation, and gets no `SentEarlier`.
 mutant TellsBeforeWelcome of Parent on SatellitesRestart {
   change `session.incarnation > 0` to `true`
+  change `Some(outbox with { acknowledged: upTo })` to `Some(outbox)`
   caught by once
 }
 
@@ -207,8 +209,7 @@ mutant LeavesParentUntold of Satellite on SatellitesRivals {
 
 /// A parent that rejoins has missed messages of a satellite, but its groups do not see the satellite leave.
 mutant ReturnsWithoutGap of Parent on SatellitesReturn {
-  change `if theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch {
-    reconcileProcesses(s, {}) }` to ``
+  change `theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch` to `false`
   caught by noHiddenGap
 }
 
@@ -224,11 +225,13 @@ mutant NeverUnlists of Parent on SatellitesReloads {
   caught by goes
 }
 
-/// A message that a satellite sent before its removal is delivered again when the satellite is added back.
+/// A message that a satellite sent before its removal is delivered again when the satellite is added back, if no `SentEarlier`
+/// prevents that.
 mutant ForgetsTheUnlisted of Parent on SatellitesRelisted {
   change `known := known - { satellite }` to `
     known := known - { satellite }
     delivered := delivered - { satellite }`
+  change `Some(outbox with { acknowledged: upTo })` to `Some(outbox)`
   caught by once
 }
 

@@ -152,7 +152,9 @@ part of Parent {
     finishClaim(satellite)
     // No entries were logged for the satellite while it was regarded as gone.
     let missed = aheadOfTable or prior.gone and processes + handshake.processes != {}
-    if parent == self and get(sessions, satellite) is Some(_) { resume(satellite, missed) }
+    if parent == self and get(sessions, satellite) is Some(_) {
+      resume(satellite, missed, if firstEpoch == None then 0 else deliveredUpTo - acknowledged)
+    }
     if prior.gone and self == min(keys(reports)) {
       if returnedCount == 0 { arm retryTimer for 250ms }
       returnedCount := returnedCount + 1

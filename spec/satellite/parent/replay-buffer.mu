@@ -47,8 +47,11 @@ part of Parent {
     )
     if senderEpoch is Some(firstEpoch) {
       let messageId = MessageId(firstEpoch: firstEpoch, number: number)
-      when not isDuplicate(get(delivered, satellite), messageId, payload)
-        else "the message was delivered here on another ring"
+      // The message was delivered here on another ring, but other nodes deliver it now.
+      if isDuplicate(get(delivered, satellite), messageId, payload) {
+        rejoinLocally(satellite, processes)
+        return
+      }
       delivered[satellite] := laterId(get(delivered, satellite), messageId)
     }
     emit Deliver(payload, from: satellite)

@@ -1,16 +1,27 @@
 /// The sessions of `Parent` (satellite/parent) with its own satellites. Sessions are local state. The parent multicasts each event of a
 /// session that affects ownership, and the table changes when that message is delivered.
 
-use satellite/satellite: Welcome, SessionRefused, GroupSnapshot, Release, Upstream, OutboxReport, Leaving, StaleEpoch,
-  Lost, Linked, Unlinked
-use satellite/event-log: groupsOf, processesIn, isRelayed, countUpTo, isFor
-use satellite/messages: Handshake, ParentMulticast
+use satellite/satellite: Welcome, SessionRefused, GroupSnapshot, Release, Upstream, OutboxReport, SentEarlier, Leaving,
+  StaleEpoch, Lost, Linked, Unlinked
+use satellite/event-log: groupsOf, processesIn, isRelayed, countUpTo, isFor, isSentBy
+use satellite/messages: Handshake, ParentMulticast, newEntry
 
 part of Parent {
   on OutboxReport(outbox) from peer {
     when get(sessions, peer) is Some(_) and peer not in open else "no handshake with the satellite is in progress"
     sessions[peer].outbox := Some(outbox)
     acceptsIds := acceptsIds + { peer }
+  }
+
+  /// If the table has forgotten the satellite, a ring that it knows nothing of may have delivered these messages. Delivering them here
+  /// would give them a second place in the order, so they count as delivered. Like those of a node on another ring, they reach only
+  /// their sender, and the groups see it leave and join.
+  on SentEarlier(upTo) from peer {
+    when get(sessions, peer) is Some(session) and session.outbox is Some(outbox)
+      else "no handshake with the satellite is in progress"
+    when (get(known, peer) ?? newEntry()).firstEpoch != Some(outbox.firstEpoch)
+      else "the table counts the satellite's messages"
+    sessions[peer].outbox := Some(outbox with { acknowledged: upTo })
   }
 
   /// The satellite has accepted the claim. The session opens when the `Bind` is delivered.
@@ -80,11 +91,16 @@ part of Parent {
 
   /// Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
   /// gets a snapshot, which reports a gap unless it is the satellite's first. `missed` rules out a replay: the log lacks events for it.
-  routine resume(satellite: Node, missed: bool) {
+  /// The replay must also return the satellite's `unacknowledged` messages, which the table counts as delivered.
+  routine resume(satellite: Node, missed: bool, unacknowledged: int) {
     let last = sessions[satellite].last
     let received = countUpTo(replayBuffer, last ?? at)
-    if not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last {
-      for entry in drop(replayBuffer, received) {
+    let later = drop(replayBuffer, received)
+    if not missed
+      and received > 0
+      and Some(replayBuffer[received - 1].sequence) == last
+      and size([entry for entry in later where isSentBy(entry.event, satellite)]) >= unacknowledged {
+      for entry in later {
         if isFor(entry.event, satellite) { forwardEntry(entry, { satellite }) }
       }
       // With a ring offset, the epoch does not name the real ring id, so the satellite waits for a `GroupSnapshot` before it reports

@@ -71,7 +71,8 @@ part of Parent {
     emit ParentMulticast(SyncSummary(ring, round: round, summary: summary))
   }
 
-  on QuorumChanged(quorate: now) {
+  on QuorumChanged(quorate: now, quorum: needed, expected) {
+    blockingVotes := min(needed, expected - needed + 1)
     when now != quorate else "the quorum state is unchanged"
     quorate := now
     if reportedParents is Some(_) { emit ParentMulticast(ParentQuorum(now)) }
@@ -88,12 +89,26 @@ part of Parent {
     } else {
       source := Some(best)
       when best == self else "another parent has the latest state"
+      // A table that may be outdated is sent as restarted parents would have it. Without `firstEpoch`, duplicates would go unnoticed.
+      let table =
+        if hasWholeHistory() then known else { s: if k.firstEpoch == None then k else newEntry() for s, k in known }
       let parts = inParts(keys(known))
       for i in indices(parts) {
-        let some = SatelliteTable(known: known & parts[i], prefers: prefers & parts[i], drained: drained)
+        let some = SatelliteTable(known: table & parts[i], prefers: prefers & parts[i], drained: drained)
         emit ParentMulticast(TablePart(ring, round: round, part: some, complete: i + 1 == size(parts)))
       }
     }
+  }
+
+  /// Whether no quorate ring can have served satellites since `at` without this parent, which has the latest state of its ring. Such a
+  /// ring would share a node with every quorum, but that node may have restarted since, or may be no parent. A *witness* would know of
+  /// such a ring: it has been on a quorate ring since its start, or has not left this parent's side.
+  fn hasWholeHistory(): bool {
+    let along = if not intact then {} else if transitionalSet == {} then members else transitionalSet
+    let witnesses = along + { p for p, summary in reports where summary.at.ring.seq > 0 }
+    return
+      size(witnesses) >= blockingVotes
+        or exists all in { members, membersAt, keys(config.parents) }: all != {} and all subset witnesses
   }
 
   /// Ends the state exchange: adopts the table `all` of the parent that reported `best`, and enters `Acting` or `Idle`.
@@ -107,18 +122,22 @@ part of Parent {
       ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })
     }
     // The local log cannot be continued if this parent missed events, or logged other events than the source of the table.
-    if best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best) {
+    let forgets = exists s, k in known & keys(all.known): k.firstEpoch != None and all.known[s].firstEpoch == None
+    if forgets
+      or best.at != at
+      or best.lastEventAt != lastEventAt
+      or exists _, other in reports: hasUnseenEvents(other, best) {
       clearLog()
       dropped := here()
     }
     for s in keys(known) + keys(all.known) {
       let ours = get(known, s) ?? newEntry()
       let theirs = get(all.known, s) ?? newEntry()
-      // Local groups have missed messages of this satellite, so they must see its processes leave and join again.
       if theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch {
-        reconcileProcesses(s, {})
+        rejoinLocally(s, theirs.processes)
+      } else {
+        reconcileProcesses(s, theirs.processes)
       }
-      reconcileProcesses(s, theirs.processes)
     }
     known := {
       s: k with { owner: ownerAfterSync(s, k.owner), tried: if k.gone then k.tried else {} }
@@ -159,6 +178,7 @@ part of Parent {
     let since = drop(replayBuffer, countUpTo(replayBuffer, at))
     let whole = not precedes(at, dropped)
     intact := true
+    membersAt := members
     missedAt := None
     capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }
     load := { p: 0 for p, _ in reports }
@@ -226,6 +246,12 @@ part of Parent {
   routine restartSync() {
     beginSync()
     sendReport()
+  }
+
+  /// Local groups have missed messages of this satellite, so they must see its processes leave and join again.
+  routine rejoinLocally(satellite: Node, processes: set<GroupPid>) {
+    reconcileProcesses(satellite, {})
+    reconcileProcesses(satellite, processes)
   }
 
   /// Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.

@@ -119,7 +119,7 @@ scenario "an epoch must be later than every position, and than the epoch before 
     }
 }
 
-scenario "a relayed message is delivered once, except a join" on SatelliteBench {
+scenario "a relayed message is delivered once, except a join, and its duplicate is a gap" on SatelliteBench {
   run Transmit(Greets(pos(1, 2))) at 2
   run Transmit(Snapshot(pos(1, 1), {}, 0, false)) at 2
   settle for 100ms
@@ -134,14 +134,15 @@ scenario "a relayed message is delivered once, except a join" on SatelliteBench 
         Delivers(Note(7), 4),
         Signals("reached"),
         Delivers(ProcJoin("g", 1), 4),
-        Signals("reached")
+        Signals("reached"),
+        Signals("missed")
       ]
     }
   expect 1.last == Some(pos(1, 7)) and 1.ownProcesses == {}
   run Transmit(Relays(pos(1, 9), Note(8), 4, MessageId(pos(1, 8), 1))) at 2
   run Transmit(Relays(pos(1, 10), Note(8), 4, MessageId(pos(1, 8), 1))) at 2
   settle for 100ms
-  expect Transcript.recent == { 1: [Signals("reached"), Delivers(Note(8), 4), Signals("reached")] }
+  expect Transcript.recent == { 1: [Signals("reached"), Delivers(Note(8), 4), Signals("reached"), Signals("missed")] }
 }
 
 scenario "requests of the cfg service stay on the satellite, and a fragment loses its total size" on SatelliteBench {

@@ -119,7 +119,7 @@ model OnAnyConnection of ConnectionRules {
     operator Lost(peer in { 1, 3 }) at { 1, 3 } <= 1
   }
   within tries: forall p in parents: p.index <= 14
-  expect holds, distinct 378_079
+  expect holds, distinct 391_830
 }
 
 /// Either parent loses its quorum or regains it, while the ring stays.
@@ -148,7 +148,7 @@ model SmallestLog of ConnectionRules {
   fair weak deliver, timers
   always eventually emptied: 2.outbox == [] and 2.id in 1.open
   assume within tries, ring
-  expect holds, distinct 20_980
+  expect holds, distinct 21_322
 }
 
 /// For steered walks: four ring members, of which one is no parent, with small limits and all commands.
