@@ -31,8 +31,9 @@ export default defineConfig(({ mode }) => ({
     // Only what hangs: how long a test takes depends on the machine and on what else it does.
     testTimeout: 600_000,
     hookTimeout: 600_000,
-    pool: 'threads',
-    // What one file has loaded, the next one of the same thread has, too.
+    // Not threads: a child process that one test starts holds the sockets of all threads for a moment, even those that were closed since.
+    pool: 'forks',
+    // What one file has loaded, the next one of the same process has, too.
     isolate: false,
     // By default a core is left alone; nobody waits beside.
     maxWorkers: availableParallelism(),
