@@ -34,7 +34,16 @@ function cluster(ids: readonly number[], satellites: readonly number[], limits =
     members = next
     const ring = rec({ rep: Math.min(...members), seq: ++seq })
     sendSignal(rec({ kind: 'Regular', ring, members: setOf(members) }))
-    sendSignal(rec({ kind: 'QuorumChanged', quorate: true }))
+    sendSignal(
+      rec({
+        kind: 'QuorumChanged',
+        quorate: true,
+        members: setOf(members),
+        total: members.length,
+        quorum: 1,
+        expected: 1,
+      }),
+    )
     sendSignal(rec({ kind: 'SyncDone', ring }))
   }
   const stateOf = (id: number) => (states.get(id) as unknown as [ParentState])[0]
