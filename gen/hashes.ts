@@ -172,7 +172,7 @@ export const $hashes = {
   'satellite/models/satellite.Forwarded': '85920105f8fe93d35a36ee2b2435ffcfd2539a34586089e00a05816e071d5a1d',
   'satellite/models/satellite.Beyond': '220e5a44d16018fd026a91a94b5f47b187ec1f5c555e38a5ca090a0c58d39603',
   'satellite/models/satellite.Whole': 'cd5c93997a61388b89f342ff15ac7982cc2661da8ea1a57b623c5f842a4acdcd',
-  'satellite/parent.Parent': '1695065b7a1adec78591daa703c7181f7654ccc1592f7c20cb61e2b2411d9e31',
+  'satellite/parent.Parent': 'c2736ce7913fc1f99d95b9bdce553ffdfc5c7e8c75b875a0e3c041420b2a7248',
   'satellite/satellite.Satellite': '7a45290d66c2732b2ff24646bd9a46750f59b767e1dc96fe4e0c0f8888445ac9',
   'satellite/stacks.ParentWords': 'b6c17406407bb78aad8c6ea91a4e4d58cc6c345b78c3b2961c6a0823722d74b7',
   'ticket/candidacy.Candidacy': 'dc390c6be6e06b582ad2e4bf6ffc7363907232ea6d48f315d2a1e91991d91bd7',

@@ -1167,9 +1167,10 @@ function onOutboxReport(x: ParentWork, { debt: outbox }: OutboxReport, peer: Nod
 }
 
 /**
- * If the table has forgotten the satellite, a ring that it knows nothing of may have delivered these messages. Delivering them here
- * would give them a second place in the order, so they count as delivered. Like those of a node on another ring, they reach only
- * their sender, and the groups see it leave and join. (spec/satellite/parent/sessions.mu)
+ * If the satellite is ahead of the table, a ring that the table knows nothing of may have delivered these messages. Delivering them
+ * here would give them a second place in the order, so they count as delivered. Like those of a node on another ring, they reach only
+ * their sender, and the groups see it leave and join. The table cannot merely lag, because the satellite's position precedes the claim.
+ * (spec/satellite/parent/sessions.mu)
  */
 function onSentEarlier(x: ParentWork, { upTo }: SentEarlier, peer: NodeId): void {
   const { state } = x
@@ -1180,14 +1181,15 @@ function onSentEarlier(x: ParentWork, { upTo }: SentEarlier, peer: NodeId): void
     if (!x.asked(243, session.debt !== null)) return x.refuse(243) // no handshake with the satellite is in progress
     const outbox = session.debt
     if (outbox !== null) {
+      const k = get(state.known, peer) ?? newEntry()
       // the table counts the satellite's messages
-      if (!x.asked(244, !same((get(state.known, peer) ?? newEntry()).born, outbox.born))) return x.refuse(244)
+      if (!x.asked(244, !same(k.born, outbox.born) || outbox.settled > k.told)) return x.refuse(244)
       state.sessions = x.wrote(
         245,
         put(
           state.sessions,
           peer,
-          alter(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:24:5'), {
+          alter(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:25:5'), {
             debt: alter(outbox, { settled: upTo }),
           }),
         ),
@@ -1261,7 +1263,7 @@ function onSessionRefused(x: ParentWork, { bond: epoch }: SessionRefused, peer: 
   if (!x.asked(
     252,
     get(state.sessions, peer) === null ||
-      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:56:41').bond, epoch),
+      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:57:41').bond, epoch),
   )) return x.refuse(252)
   x.send(Release$({ kind: 'Release' }), peer)
   reportSessionLost(x, peer)
@@ -1279,7 +1281,7 @@ function onStaleEpoch(x: ParentWork, { bond: epoch, reached }: StaleEpoch, peer:
   if (!x.asked(
     253,
     get(state.sessions, peer) !== null &&
-      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:64:45').bond, epoch),
+      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:65:45').bond, epoch),
   )) return x.refuse(253)
   x.emit(ParentMulticast$({
     kind: 'Tell',
@@ -2469,7 +2471,7 @@ function close(x: ParentWork, satellite: NodeId): void {
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean, unacknowledged: number): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, 'spec/satellite/parent/sessions.mu:96:16').last
+  const last2 = valueAt(state.sessions, satellite, 'spec/satellite/parent/sessions.mu:97:16').last
   const received = countUpTo(state.news, last2 ?? state.at)
   const later = drop(state.news, received)
   if (x.asked(
@@ -2479,8 +2481,8 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean, unacknowledge
       same(
         itemAt(
           state.news,
-          int(received - 1, 'spec/satellite/parent/sessions.mu:101:29'),
-          'spec/satellite/parent/sessions.mu:101:16',
+          int(received - 1, 'spec/satellite/parent/sessions.mu:102:29'),
+          'spec/satellite/parent/sessions.mu:102:16',
         ).place,
         last2,
       ) &&
@@ -2506,7 +2508,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
   const processes = processesIn(
     state.directory,
-    groupsOf(valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:118:53').own),
+    groupsOf(valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:119:53').own),
   )
   x.send(
     GroupSnapshot$({
@@ -2515,7 +2517,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:124:22').told,
+      told: valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:125:22').told,
       gap,
     }),
     satellite,
@@ -2845,17 +2847,17 @@ const sites: readonly Site[] = [
   /* 154 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 117, column: 10, text: 'betterParent(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
   /* 155 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 123, column: 8, text: 'get(sessions, satellite) is Some(_)' },
   /* 156 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 125, column: 7, text: 'handingOver := handingOver + { satellite }', field: 'parting' },
-  /* 157 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 71, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 158 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 72, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
-  /* 159 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 80, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 160 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 86, column: 8, text: 'satellite in open' },
-  /* 161 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 87, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 88, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 163 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 89, column: 5, text: 'acceptsIds := acceptsIds - { satellite }', field: 'stamping' },
-  /* 164 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 99, column: 8, text: 'not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last and size([entry for entry in later where isSentBy(entry.event, satellite)]) >= unacknowledged' },
-  /* 165 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 104, column: 12, text: 'isFor(entry.event, satellite)' },
-  /* 166 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 108, column: 10, text: 'ringOffset > 0' },
-  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 112, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 157 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 72, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 158 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 73, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
+  /* 159 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 81, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 160 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 87, column: 8, text: 'satellite in open' },
+  /* 161 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 88, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 89, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 163 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 90, column: 5, text: 'acceptsIds := acceptsIds - { satellite }', field: 'stamping' },
+  /* 164 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 100, column: 8, text: 'not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last and size([entry for entry in later where isSentBy(entry.event, satellite)]) >= unacknowledged' },
+  /* 165 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 105, column: 12, text: 'isFor(entry.event, satellite)' },
+  /* 166 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 109, column: 10, text: 'ringOffset > 0' },
+  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 113, column: 5, text: 'open := open + { satellite }', field: 'open' },
   /* 168 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 78, column: 5, text: 'pending := {}', field: 'pending' },
   /* 169 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 193, column: 5, text: 'returnedCount := 0', field: 'found' },
   /* 170 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 194, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
@@ -2932,16 +2934,16 @@ const sites: readonly Site[] = [
   /* 241 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 13, column: 5, text: 'acceptsIds := acceptsIds + { peer }', field: 'stamping' },
   /* 242 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 20, column: 10, text: 'get(sessions, peer) is Some(session) and session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
   /* 243 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 20, column: 51, text: 'session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
-  /* 244 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 22, column: 10, text: '(get(known, peer) ?? newEntry()).firstEpoch != Some(outbox.firstEpoch)', reason: 'the table counts the satellite\'s messages' },
-  /* 245 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 24, column: 5, text: 'sessions[peer].outbox := Some(outbox with { acknowledged: upTo })', field: 'sessions' },
-  /* 246 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 10, text: 'get(sessions, peer) is Some(session) and session.epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 247 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 51, text: 'session.epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 248 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 31, column: 5, text: 'sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }', field: 'sessions' },
-  /* 249 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 42, column: 10, text: 'isRelayed(numbered.payload)', reason: 'satellites may not send this payload' },
-  /* 250 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 43, column: 10, text: 'get(sessions, peer) is Some(session) and session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 251 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 43, column: 51, text: 'session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 252 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 56, column: 10, text: 'get(sessions, peer) == None or sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 253 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 64, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 244 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 23, column: 10, text: 'k.firstEpoch != Some(outbox.firstEpoch) or outbox.acknowledged > k.deliveredUpTo', reason: 'the table counts the satellite\'s messages' },
+  /* 245 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 25, column: 5, text: 'sessions[peer].outbox := Some(outbox with { acknowledged: upTo })', field: 'sessions' },
+  /* 246 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 30, column: 10, text: 'get(sessions, peer) is Some(session) and session.epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 247 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 30, column: 51, text: 'session.epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 248 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 32, column: 5, text: 'sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }', field: 'sessions' },
+  /* 249 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 43, column: 10, text: 'isRelayed(numbered.payload)', reason: 'satellites may not send this payload' },
+  /* 250 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 44, column: 10, text: 'get(sessions, peer) is Some(session) and session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 251 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 44, column: 51, text: 'session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 252 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 57, column: 10, text: 'get(sessions, peer) == None or sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 253 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 65, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {

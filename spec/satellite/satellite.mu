@@ -15,7 +15,7 @@
 /// 3. The satellite numbers each message of its own processes and sends it in `Upstream`. It keeps the message until it is delivered
 ///    back.
 /// 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
-///    Parents that have forgotten the satellite do not deliver those, because an earlier ring may have (`SentEarlier`).
+///    Parents whose table is behind the satellite do not deliver those, because another ring may have (`SentEarlier`).
 ///
 /// Invariants, checked by `SatelliteRules` and the models derived from it (satellite/models/satellite): epochs only increase (`later`),
 /// as do the sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is

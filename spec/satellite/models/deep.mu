@@ -24,3 +24,10 @@ model SatellitesDeep of SatelliteRules {
   monitors Bonds, Forwarded, Beyond
   within ring: forall o in order: o.up and forall p in parents: connected(p, o)
 }
+
+/// Parent 2 has two votes, and so has quorum alone. This model is for scenarios.
+model SatellitesWeighted of SatellitesDeep {
+  nodes parents { OrderPort { heavy: { 2 } } }
+  always quorate: true
+  always ofQuorateRing: true
+}

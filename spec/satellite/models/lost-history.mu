@@ -4,7 +4,7 @@
 use totem/types: Deliver, Regular
 use satellite/satellite: Lost
 use satellite/models/fleet: MemberSatellites
-use satellite/models/rings: SatellitesReunited
+use satellite/models/rings: SatellitesRivals, SatellitesReunited
 use satellite/models/satellite: SatelliteRules, SatellitesRestart, IsolateParent, SendNote, Bonds, Forwarded, Beyond
 
 /// One satellite has got the other's message, but its sender has not. The only parent restarts, and a process there multicasts.
@@ -43,6 +43,28 @@ model SatellitesStaleTable of SatelliteRules {
   always ofQuorateRing: true
   sometimes moved: size(get(Beyond.heard, 4) ?? []) == 2
   expect holds, distinct 184_413
+}
+
+/// Two partitions have quorum, as with `two_node`. One delivers a satellite's messages, which does not get them back, and the other adopts
+/// the satellite. For that one, this run is the same as a crash of the first parent, after which it must deliver the messages without a
+/// gap. So the two partitions cannot have one order.
+model SatellitesTwoOrders of SatellitesRivals {
+  world {
+    crashes <= 0
+    operator SendNote at { 3 } <= 3
+    operator SendNote at { 1 } <= 1
+    operator IsolateParent(alone in { 2 }) at order <= 1
+  }
+  within story: 4.highest > 1 or 1.said + 3.said == 0
+  within tries: 1.index <= 8 and 2.index <= 7
+  always eventually adopted: true
+  expect violated unbroken
+}
+
+/// The satellite has got one of its messages back from the first partition, which shows the second that its table is behind.
+model SatellitesAhead of SatellitesTwoOrders {
+  within shown: 2.Parent.ring.seq == 1 or 3.said == 3 and size(3.outbox) < 3 and 1.index == 8
+  expect holds, distinct 81_449
 }
 
 /// What each node has delivered since its ring was installed: the notes, and whether a process has left.

@@ -1,11 +1,17 @@
 /// Faults in the handling of messages that another ring has delivered.
 
 use satellite/parent: Parent
-use satellite/models/lost-history: SatellitesResent, SatellitesStaleTable, SatellitesRedelivered
+use satellite/models/lost-history: SatellitesResent, SatellitesStaleTable, SatellitesAhead, SatellitesRedelivered
 
 /// Restarted parents deliver what a satellite had sent before, at a second place in the order.
 mutant OrdersTwice of Parent on SatellitesResent {
   change `Some(outbox with { acknowledged: upTo })` to `Some(outbox)`
+  caught by unbroken
+}
+
+/// The parents deliver what a satellite had sent to another quorate partition, although they see that it was there.
+mutant IgnoresRivalRing of Parent on SatellitesAhead {
+  change `or outbox.acknowledged > k.deliveredUpTo` to ``
   caught by unbroken
 }
 

@@ -13,13 +13,14 @@ part of Parent {
     acceptsIds := acceptsIds + { peer }
   }
 
-  /// If the table has forgotten the satellite, a ring that it knows nothing of may have delivered these messages. Delivering them here
-  /// would give them a second place in the order, so they count as delivered. Like those of a node on another ring, they reach only
-  /// their sender, and the groups see it leave and join.
+  /// If the satellite is ahead of the table, a ring that the table knows nothing of may have delivered these messages. Delivering them
+  /// here would give them a second place in the order, so they count as delivered. Like those of a node on another ring, they reach only
+  /// their sender, and the groups see it leave and join. The table cannot merely lag, because the satellite's position precedes the claim.
   on SentEarlier(upTo) from peer {
     when get(sessions, peer) is Some(session) and session.outbox is Some(outbox)
       else "no handshake with the satellite is in progress"
-    when (get(known, peer) ?? newEntry()).firstEpoch != Some(outbox.firstEpoch)
+    let k = get(known, peer) ?? newEntry()
+    when k.firstEpoch != Some(outbox.firstEpoch) or outbox.acknowledged > k.deliveredUpTo
       else "the table counts the satellite's messages"
     sessions[peer].outbox := Some(outbox with { acknowledged: upTo })
   }

@@ -2,7 +2,7 @@
 
 use satellite/satellite: Lost
 use satellite/models/bench: Transmit, pos, ParentBench
-use satellite/models/deep: SatellitesDeep
+use satellite/models/deep: SatellitesDeep, SatellitesWeighted
 use satellite/models/satellite: SendNote, IsolateParent, Reunite, NoteId
 
 scenario "the parents remember the satellites when one of them restarts at once" on SatellitesDeep {
@@ -13,9 +13,7 @@ scenario "the parents remember the satellites when one of them restarts at once"
   expect 5 not in Beyond.missing and 5.parent == Some(2) and 2.known[5].firstEpoch == 5.firstEpoch
 }
 
-scenario "a parent with quorum of its own remembers the satellites when the others fail and restart" on SatellitesDeep with {
-  OrderPort { heavy: { 2 } }
-} {
+scenario "a parent with quorum of its own remembers the satellites when the others fail and restart" on SatellitesWeighted {
   settle for 1s
   crash 3
   crash 1
