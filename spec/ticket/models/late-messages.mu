@@ -59,6 +59,20 @@ fn isBound(voter: Ticket, up: bool, owner: Node): bool = (if up then voter.promi
 fn wouldCount(owner: Ticket, ack: Ack): bool =
   owner.awaitsLease and ack.request == OfHeartbeat and ack.term == owner.term and ack.round == owner.round
 
+/// The owner's lease ends before the voter's promise, although clocks gain or lose up to a quarter. At worst it ends after 8 s, and the
+/// promise after 9.6 s. The two must lie in different ticks, since times are rounded outwards. With a lease of 8 s and a drift of a
+/// tenth they are 7.1 s and 7.3 s, which a tick of 1 s cannot tell apart.
+model BoundUnderDrift of LeaseClauses {
+  nodes 2 { Ticket { expire: 12s, renewalFreq: 3s, timeout: 20s, drift: 4 } }
+  world {
+    links datagram, lossy
+    clocks timed, tick 1s, drift 1 in 4
+  }
+  begins granted: 1.granted
+  within oneRenewal: 1.round <= 2 and 1.term <= 1 and 1.granted
+  expect holds, distinct 489_847
+}
+
 /// Two terms, and a kill of either member. Up to three messages are in flight at once, each for any time. The first term ends because
 /// its lease expires or its owner is killed.
 model LateAfterExpiry of LeaseClauses {

@@ -3,12 +3,19 @@
 use ticket/members/registry-members: RegistryMembers
 use ticket/ticket: Ticket
 use ticket/models/contracts/members: LeaseOnAnyList, ListGrows, ListShrinks
+use ticket/models/late-messages: BoundUnderDrift
 use ticket/models/latency: LeaseDeployed, TicketDeployed
 
 /// The owner does not allow for the drift of its clock.
 mutant LeaseWithoutDrift of Ticket on LeaseDeployed {
   change `"pledge" = config.expire - 2 * config.expire div config.drift` to `"pledge" = config.expire + config.acquireAfter`
   caught by oneOwner
+}
+
+/// The owner allows for the drift of one clock, and not for that of both.
+mutant AllowsForOneClock of Ticket on BoundUnderDrift {
+  change `"pledge" = config.expire - 2 * config.expire` to `"pledge" = config.expire - config.expire`
+  caught by majorityIsBound
 }
 
 /// The owner keeps the grant when its lease has expired.
