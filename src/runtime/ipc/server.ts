@@ -35,6 +35,11 @@ interface Watch {
 const inbox = Buffer.allocUnsafeSlow(2 * bufferSize)
 const unread = new Int32Array(1)
 
+/** Whether a size that a client has given is within `bufferSize`. libqb passes it on as a signed number, so a huge one is negative. */
+function fits(size: number | bigint): boolean {
+  return size >= 0 && size <= bufferSize
+}
+
 /** Opens a shared-memory libqb server whose descriptors Node's event loop polls. Returns a function that closes it. */
 export function openServer(qb: Libqb, { name, admit, serveChannel }: ServerOptions): () => void {
   const watches = new Map<number, Watch>()
@@ -88,7 +93,7 @@ export function openServer(qb: Libqb, { name, admit, serveChannel }: ServerOptio
 
   /** `size` comes from the client and is not trusted. A negative result ends the dispatch, and the request counts as read. */
   function onRequest(_connection: Pointer, data: Pointer, size: Pointer): number {
-    const request = inbox.subarray(filled, filled + (size <= bufferSize ? Number(size) : 0))
+    const request = inbox.subarray(filled, filled + (fits(size) ? Number(size) : 0))
     qb.copy(request, data, request.length)
     requests.push(request)
     filled += request.length
@@ -148,7 +153,7 @@ export function openServer(qb: Libqb, { name, admit, serveChannel }: ServerOptio
 
   /** The client chooses the size of the buffers, and libqb allocates them after this callback. */
   function accept(connection: Pointer, uid: number, gid: number): number {
-    return -(qb.bufferSize(connection) > bufferSize ? EMSGSIZE : admit(uid, gid))
+    return -(fits(qb.bufferSize(connection)) ? admit(uid, gid) : EMSGSIZE)
   }
 
   const server = qb.create(
