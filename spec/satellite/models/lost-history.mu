@@ -45,8 +45,8 @@ model SatellitesStaleTable of SatelliteRules {
   expect holds, distinct 184_413
 }
 
-/// Two partitions have quorum, as with `two_node`. One delivers a satellite's messages, which does not get them back, and the other adopts
-/// the satellite. For that one, this run is the same as a crash of the first parent, after which it must deliver the messages without a
+/// Two partitions have quorum, as with `two_node`. The first delivers a satellite's messages, but the satellite does not get them back.
+/// The second adopts it, and cannot tell this run from a crash of the first parent, after which it must deliver the messages without a
 /// gap. So the two partitions cannot have one order.
 model SatellitesTwoOrders of SatellitesRivals {
   world {

@@ -24,6 +24,19 @@ scenario "a parent with quorum of its own remembers the satellites when the othe
   expect Beyond.missing == {} and 4.parent == Some(2) and 5.parent == Some(2)
 }
 
+scenario "two parents with a quorum of votes remember the satellites, although one of them was away" on SatellitesWeighted with {
+  OrderPort { quorum: 3 }
+} {
+  settle for 1s
+  run IsolateParent(alone: 3) at 6
+  settle for 1s
+  crash 1
+  settle for 1s
+  run Reunite at 6
+  settle
+  expect 5 not in Beyond.missing and 5.parent == Some(2)
+}
+
 scenario "a member that is no parent vouches for the table in a failover" on SatellitesDeep with {
   Parent { parents: { 1: 2, 2: 2 } }
 } {
@@ -61,6 +74,8 @@ scenario "a message that a forgotten ring may have delivered reaches only its se
   settle
   expect Beyond.missing == { 4, 5 } and 4.outbox == []
   expect Beyond.heard[4] == [NoteId(4, 1), NoteId(4, 2)] and Beyond.heard[2] == [NoteId(4, 2)]
+  // A replay from the old log would hide the gap from a satellite that loses its first snapshot.
+  expect forall entry in 2.replayBuffer: entry.sequence.ring == 2.Parent.ring
 }
 
 scenario "a replay that lacks a satellite's own messages is a gap" on ParentBench {
