@@ -130,6 +130,17 @@ describe('two ends of knet', () => {
     expect(pair.say('x'.repeat(9000))).toHaveLength(1)
   })
 
+  test('the fragments of a message fit together, although they come over links with different MTUs', () => {
+    const pair = new Pair(plain, 'active')
+    const fits = ({ link, bytes }: Datagram) => link === 0 || bytes.length + 28 <= 1300
+    pair.passes = fits
+    pair.wait(50_000)
+    let sent = 0
+    pair.passes = one => fits(one) && ++sent > 1
+    const text = 'fragments'.repeat(220)
+    expect(pair.say(text)).toEqual([text])
+  })
+
   test.each([
     ['process', undefined, 2000],
     ['machine, whose clock begins anew,', 0, 4000],

@@ -149,18 +149,19 @@ export class Handle {
     this.#signal(rec({ kind: 'KeyActivated' }))
   }
 
-  /** Consecutive paths with the same key and MTU, which is the usual case, share their encrypted datagrams. */
+  /**
+   * All paths get the same fragments, because a receiver combines those of different links. Consecutive paths with the same key, which
+   * is the usual case, share their encrypted datagrams.
+   */
   #carry({ seq, paths }: spec.Carry, message: Uint8Array, broadcast: boolean): void {
     const { self: node, launch } = this.#options
     const { compression, payload } = compress(this.#settings.compression, message)
-    let last: { sealer: Sealer; maxPayload: number; datagrams: readonly Uint8Array[] } | undefined
+    const maxPayload = Math.min(...paths.items.map(path => this.dataMtu(path.peer, path.link)))
+    const frames = split({ kind: 'data', node, seq, compression, broadcast, channel: 0, payload }, maxPayload)
+    let last: { sealer: Sealer; datagrams: readonly Uint8Array[] } | undefined
     for (const path of paths.items) {
       const sealer = this.#sealerFor(path.peer)
-      const maxPayload = dataMtu(sealer, this.machines.sizes().mtu.get(path) as number, this.#family(path))
-      if (last?.sealer !== sealer || last.maxPayload !== maxPayload) {
-        const frames = split({ kind: 'data', node, seq, compression, broadcast, channel: 0, payload }, maxPayload)
-        last = { sealer, maxPayload, datagrams: sealer.sealAll(frames.map(frame => encodeFrame(frame))) }
-      }
+      if (last?.sealer !== sealer) last = { sealer, datagrams: sealer.sealAll(frames.map(frame => encodeFrame(frame))) }
       for (const datagram of last.datagrams) launch(path.link, path.peer, datagram)
     }
   }
