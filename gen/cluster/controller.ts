@@ -633,8 +633,8 @@ const DigestedStep$ = maker<DigestedStep>('command', 'after')
 const PlanDigest$ = maker<ControllerMessage>('kind', 'ring', 'digest')
 const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
 const Computed$ = maker<PlanOutcome>('kind', 'plan')
-const PlanFailed$ = maker<PlanFailed>('kind', 'error')
 const CanPlan$ = maker<ControllerMessage>('kind', 'ring', 'able')
+const PlanFailed$ = maker<PlanFailed>('kind', 'error')
 const FallbackBegun$ = maker<FallbackBegun>('kind', 'fenced')
 const AbandonPlan$ = maker<AbandonPlan>('kind')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
@@ -4178,19 +4178,25 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(251, true)
-    x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
+    noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(252, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(251, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(253, false)
-    if (x.asked(254, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(252, false)
+    if (x.asked(253, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
   return null
+}
+
+/** spec/cluster/controller/failed-plans.mu */
+function noteFailedPlan(x: ControllerWork, error: string): void {
+  const { state } = x
+  state.planFailed = x.wrote(254, true)
+  x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
 }
 
 /** spec/cluster/controller/failed-plans.mu */
@@ -4267,7 +4273,7 @@ function abandonPlan(x: ControllerWork, why: string): void {
   state.delayedPlan = x.wrote(266, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
-  x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
+  noteFailedPlan(x, why)
   x.emit(AbandonPlan$({ kind: 'AbandonPlan' }))
 }
 
@@ -5603,15 +5609,15 @@ const sites: readonly Site[] = [
   /* 248 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
   /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
   /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 57, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 8, text: 'phase == Acting' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 43, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 44, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 45, column: 12, text: 'unableToPlan == {}' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 52, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 56, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 59, column: 8, text: 'phase == Acting' },
+  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
   /* 260 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
   /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
   /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },

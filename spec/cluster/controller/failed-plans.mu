@@ -38,10 +38,7 @@ part of Controller {
       return None
     }
     match attempt(Computed(planTransition(input)), Thrown) {
-      Thrown(error) => {
-        planFailed := true
-        emit PlanFailed(error)
-      }
+      Thrown(error) => noteFailedPlan(error)
       Computed(plan) => {
         if planFailed and self in unableToPlan { emit Announce(msg: CanPlan(ring, able: true)) }
         planFailed := false
@@ -51,6 +48,10 @@ part of Controller {
     return None
   }
 
+  routine noteFailedPlan(error: text) {
+    planFailed := true
+    emit PlanFailed(error)
+  }
   routine noteFallback(isFallback: bool) { followsFallback := isFallback }
   routine forgetPlanners() { unableToPlan := {} }
   routine notePlanner(node: Node, able: bool) {

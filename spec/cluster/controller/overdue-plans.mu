@@ -10,7 +10,7 @@
 
 use totem/delivery-queue: longestStall
 use cluster/leases: GrantInDoubt, LeaseExpired, WatchGrants
-use cluster/messages: Announce, PlanFailed
+use cluster/messages: Announce
 use cluster/planner/fallback: isVacating
 use cluster/ticket-loss: dependencies
 use cluster/versions: fallbackProtocol
@@ -94,7 +94,7 @@ part of Controller {
     delayedPlan := NoDelayedPlan
     cancel planWait
     arm planPause
-    emit PlanFailed(error: why)
+    noteFailedPlan(why)
     emit AbandonPlan
   }
 

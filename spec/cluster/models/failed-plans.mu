@@ -118,6 +118,7 @@ model PlanAbandonedOnOne of ClusterGuarantees {
   }
   monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption
   always undisturbed: 1.Trials.active
+  always admitsPause: 2.abandonedFor != None and 2.delayedPlan == NoDelayedPlan implies 2.planFailed
   sometimes waits: 1.unableToPlan == { 2 }
   always eventually resumes: 1.idle and 2.idle
   expect holds, distinct 2_526

@@ -28,6 +28,12 @@ mutant NeverRetriesPlan of Controller on PlanAbandonedOnOne {
   caught by resumes
 }
 
+/// A member that has abandoned a computation tells the next ring that it can plan, and then takes the fallback alone.
+mutant HidesAbandonedPlan of Controller on PlanAbandonedOnOne {
+  change `noteFailedPlan(why)` to ``
+  caught by admitsPause
+}
+
 /// A partition without quorum keeps its resources.
 mutant IdlesWithoutPlan of Controller on QuorumLostWithoutPlan {
   change `fallbackSteps(input)` to `{}`
