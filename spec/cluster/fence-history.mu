@@ -6,7 +6,7 @@
 /// (`bounded`).
 
 use totem/types: Regular, SyncDone
-use cluster/messages: Announce, Announced, FencingOrdered, ApplyRequest
+use cluster/messages: Announce, Announced, FencingNeeded, FencingOrdered, ApplyRequest
 use cluster/fence-events: FenceEvent, FenceMethod, retained
 use cluster/fence-scheduler: FencingFailed, UnfencingOverruled
 use cluster/fencer: FencingOver, QueryTopology, selfReset
@@ -17,8 +17,9 @@ signal EventDated(event: FenceEvent)
 
 /// `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
 /// ring includes the target before the result is known. The request is not repeated there, because that could fence the target twice.
-/// An unfencing is interrupted by any new ring, and by a fencing of its target.
-type FenceOutcome = AsOrdered | Rebooted | AllFailed | Interrupted
+/// An unfencing is interrupted by any new ring, and by a fencing of its target. `Dropped`: a new ring has ended the request, and
+/// has not needed that fencing itself, for example because the target has shut down cleanly.
+type FenceOutcome = AsOrdered | Rebooted | AllFailed | Interrupted | Dropped
 /// To the runtime: the outcome of a request that an operator made on this node.
 signal FenceAnswer(node: Node, outcome: FenceOutcome)
 
@@ -38,7 +39,13 @@ machine FenceHistory {
     unfencingOrigins: map<Node, Node> = {}
     /// For each target, the action for which an operator on this node is waiting.
     awaited: map<Node, text> = {}
+    /// The timeouts of those requests.
+    timeouts: map<Node, duration> = {}
+    /// Their targets, if a new ring has ended the request.
+    unordered: set<Node> = {}
   }
+  /// Runs while the ring does not fence such a target. An attempt of the earlier ring may still succeed in this time.
+  timer lateResult(node: Node) = 60s
 
   on Regular(members) {
     origins := origins - members
@@ -46,7 +53,20 @@ machine FenceHistory {
     for node, action in awaited {
       if node in members or action == "on" { conclude(node, Interrupted) }
     }
+    unordered := keys(awaited)
+    awaitLateResults({})
   }
+  on FencingNeeded(requests) { awaitLateResults({ n for n, r in requests where r.action != "on" }) }
+  routine awaitLateResults(needed: set<Node>) {
+    for node in unordered {
+      if node in needed {
+        cancel lateResult(node)
+      } else if not armed(lateResult(node)) {
+        arm lateResult(node) for timeouts[node]
+      }
+    }
+  }
+  on lateResult(node) { conclude(node, Dropped) }
   on UnfencingOverruled(node) {
     unfencingOrigins := unfencingOrigins - { node }
     if get(awaited, node) == Some("on") { conclude(node, Interrupted) }
@@ -57,7 +77,11 @@ machine FenceHistory {
 
   on FencingOrdered(node, request, origin) {
     if request.action == "on" { unfencingOrigins[node] := origin } else { origins[node] := origin }
-    if origin == self { awaited[node] := request.action }
+    if origin == self {
+      awaited[node] := request.action
+      timeouts[node] := request.timeout * 1ms
+    }
+    if request.action != "on" { forgetLateResult(node) }
   }
   on QueryTopology(node) { attempted := attempted - { node } + origins & { node } }
 
@@ -131,6 +155,12 @@ machine FenceHistory {
   routine conclude(node: Node, outcome: FenceOutcome) {
     when node in keys(awaited) else "no operator on this node waits for the result"
     awaited := awaited - { node }
+    timeouts := timeouts - { node }
+    forgetLateResult(node)
     emit FenceAnswer(node, outcome: outcome)
+  }
+  routine forgetLateResult(node: Node) {
+    unordered := unordered - { node }
+    cancel lateResult(node)
   }
 }

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { emptySet } from '../../../src/core/ops.ts'
+import { emptySet, has } from '../../../src/core/ops.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
   type Reaction,
@@ -20,8 +20,15 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type DateEvent, DateEventShape, type EventDated, EventDatedShape } from '../../cluster/fence-history.ts'
 import type { Call } from '../../cluster/fence-levels.ts'
 import { type FencingFailed, FencingFailedShape } from '../../cluster/fence-scheduler.ts'
-import { type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
-import { type Announce, AnnounceShape, type Announced, AnnouncedShape } from '../../cluster/messages.ts'
+import { type FencingOver, FencingOverShape, type Request } from '../../cluster/fencer.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type FencingOrdered,
+  FencingOrderedShape,
+} from '../../cluster/messages.ts'
 import {
   type DeliverMessage,
   DeliverMessageShape,
@@ -38,6 +45,9 @@ const file = 'spec/cluster/models/fence-history.mu'
 /** An attempt of this node to fence ends, with success or failure. */
 export type Conclude = Rec & { readonly kind: 'Conclude'; readonly done: boolean }
 
+/** An operator on this node requests the fencing of node 3. */
+export type OrderFencing = Rec & { readonly kind: 'OrderFencing' }
+
 export const ConcludeShape: RecordShape = {
   kind: 'record',
   name: 'Conclude',
@@ -45,11 +55,26 @@ export const ConcludeShape: RecordShape = {
   fields: [{ name: 'done', shape: { kind: 'bool' } }],
 }
 
+export const OrderFencingShape: RecordShape = { kind: 'record', name: 'OrderFencing', tag: true, fields: [] }
+
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const MulticastMessage$ = maker<MulticastMessage>('kind', 'payload')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
 const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
+const Request$ = maker<Request>(
+  'name',
+  'action',
+  'timeout',
+  'delay',
+  'barred',
+  'succeeded',
+  'undelayed',
+  'restoring',
+  'othersTried',
+  'needsConsent',
+)
+const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
 const EventDated$ = maker<EventDated>('kind', 'event')
 
 export interface ChroniclerConfig {}
@@ -87,6 +112,7 @@ function react(name: string): Reaction<ChroniclerWork> {
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('GotWord', () => (x, { body }) => onDeliverMessage(x, body as DeliverMessage))
     .with('Conclude', () => (x, { body }) => onConclude(x, body as Conclude))
+    .with('OrderFencing', () => x => onOrderFencing(x))
     .with('DateEvent', () => (x, { body }) => onDateEvent(x, body as DateEvent))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -120,6 +146,24 @@ function onConclude(x: ChroniclerWork, { done: done2 }: Conclude): void {
   }
 }
 
+function onOrderFencing(x: ChroniclerWork): void {
+  const { self, state } = x
+  if (!x.asked(2, has(state.view, 3))) return x.refuse(2) // no new ring would end the request
+  const request = Request$({
+    name: 'c',
+    action: 'off',
+    timeout: 60000,
+    delay: 0,
+    barred: emptySet<string>(),
+    succeeded: emptySet<Call>(),
+    undelayed: false,
+    restoring: false,
+    othersTried: null,
+    needsConsent: false,
+  })
+  x.emit(FencingOrdered$({ kind: 'FencingOrdered', node: 3, request, origin: self }))
+}
+
 function onDateEvent(x: ChroniclerWork, { event }: DateEvent): void {
   x.emit(EventDated$({ kind: 'EventDated', event }))
 }
@@ -131,8 +175,9 @@ const settings: Settings<ChroniclerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 18, column: 5, text: 'view := members', field: 'view' },
-  /* 1 */ { kind: 'if', file, line: 24, column: 8, text: 'done' },
+  /* 0 */ { kind: 'assign', file, line: 20, column: 5, text: 'view := members', field: 'view' },
+  /* 1 */ { kind: 'if', file, line: 26, column: 8, text: 'done' },
+  /* 2 */ { kind: 'when', file, line: 33, column: 10, text: '3 in view', reason: 'no new ring would end the request' },
 ]
 
 const rules: Rules<ChroniclerConfig, ChroniclerState> = {
@@ -145,8 +190,8 @@ const rules: Rules<ChroniclerConfig, ChroniclerState> = {
 }
 
 export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
-  hears: Regular | Announce | DeliverMessage | Conclude | DateEvent,
-  emits: SyncDone | MulticastMessage | Announced | FencingOver | FencingFailed | EventDated,
+  hears: Regular | Announce | DeliverMessage | Conclude | OrderFencing | DateEvent,
+  emits: SyncDone | MulticastMessage | Announced | FencingOver | FencingFailed | FencingOrdered | EventDated,
   messages: never,
 }> = {
   kind: 'machine',
@@ -158,9 +203,17 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [RegularShape, AnnounceShape, DeliverMessageShape, ConcludeShape, DateEventShape],
+  hears: [RegularShape, AnnounceShape, DeliverMessageShape, ConcludeShape, OrderFencingShape, DateEventShape],
   sends: [],
-  emits: [SyncDoneShape, MulticastMessageShape, AnnouncedShape, FencingOverShape, FencingFailedShape, EventDatedShape],
+  emits: [
+    SyncDoneShape,
+    MulticastMessageShape,
+    AnnouncedShape,
+    FencingOverShape,
+    FencingFailedShape,
+    FencingOrderedShape,
+    EventDatedShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

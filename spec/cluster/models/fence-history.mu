@@ -1,14 +1,16 @@
 /// The fencing history of three nodes, limited to one success and one failure.
 
 use totem/types: Regular, SyncDone
-use cluster/messages: Announce, Announced
+use cluster/messages: Announce, Announced, FencingOrdered
 use cluster/fence-history: FenceHistory, DateEvent, EventDated
 use cluster/fence-scheduler: FencingFailed
-use cluster/fencer: FencingOver
+use cluster/fencer: FencingOver, Request
 use cluster/models/watchdog: MulticastMessage, DeliverMessage
 
 /// An attempt of this node to fence ends, with success or failure.
 signal Conclude(done: bool)
+/// An operator on this node requests the fencing of node 3.
+signal OrderFencing
 
 machine Chronicler {
   state {
@@ -27,6 +29,11 @@ machine Chronicler {
       emit FencingFailed(node: 1, action: "reboot", fencers: [self], retry: 0s)
     }
   }
+  on OrderFencing {
+    when 3 in view else "no new ring would end the request"
+    let request = Request(name: "c", action: "off", timeout: 60_000, delay: 0, barred: {}, succeeded: {})
+    emit FencingOrdered(node: 3, request: request, origin: self)
+  }
   on DateEvent(event) { emit EventDated(event) }
 }
 
@@ -44,4 +51,17 @@ model FenceHistories {
   always bounded: forall n in alive: size(n.events) <= 2
   sometimes full: forall n in nodes: size(n.events) == 2
   expect holds, distinct 3_698
+}
+
+/// The target of an operator's request leaves, and no member fences it.
+model FencingOrderDropped {
+  nodes 3 of Chroniclers
+  world {
+    views Regular, MulticastMessage, DeliverMessage
+    partitions <= 1
+    operator OrderFencing at { 1 } <= 1
+  }
+  sometimes waits: 3 in 1.awaited and 3 not in 1.view
+  leadsTo answered: 3 in 1.awaited and 3 not in 1.view ~> 3 not in 1.awaited
+  expect holds, distinct 14
 }

@@ -8,7 +8,7 @@ use cluster/models/late-consent: ConsentKilled, ConsentLateMessages, ConsentWitn
 use cluster/fence-history: FenceHistory
 use cluster/models/sbd: SbdAnnounced, SbdAnnouncements
 use cluster/watchdog: Watchdog, WatchdogWitness
-use cluster/models/fence-history: FenceHistories
+use cluster/models/fence-history: FenceHistories, FencingOrderDropped
 use cluster/models/watchdog: WatchdogSplit, WatchdogSpares, WatchdogLate, WatchdogDeserted, WatchdogDeparts,
   WatchdogDepartsAlone, WatchdogForcedQuorum, WatchdogUnfit
 
@@ -70,6 +70,12 @@ mutant TrustsAnyQuorum of WatchdogWitness on WatchdogForcedQuorum {
 mutant HistoryStaysApart of FenceHistory on FenceHistories {
   change `merge(theirs)` to `merge({})`
   caught by sameHistory
+}
+
+/// An operator waits for a fencing that a new ring has dropped.
+mutant AwaitsDroppedOrder of FenceHistory on FencingOrderDropped {
+  change `unordered := keys(awaited)` to ``
+  caught by answered
 }
 
 /// A node that was away fences by sbd, although the other member has seen the target end its sbd.

@@ -75,6 +75,25 @@ scenario "an operator learns how a fencing has ended, and the history names its 
   expect emitted(DateEvent) == [DateEvent(switchedOff with { number: 4, means: ByOperator })]
 }
 
+scenario "a request that a new ring has ended is answered, unless that ring fences the target itself" on ScriptedServices {
+  run FencingOrdered(2, asking("off"), origin: 1) at 1
+  run Regular(firstRing, { 1, 3 }) at 1
+  run FencingNeeded({ 2: asking("reboot") }) at 1
+  settle for 90s
+  expect emitted(FenceAnswer) == []
+  run FencingNeeded({}) at 1
+  run FencingOrdered(2, asking("off"), origin: 3) at 1
+  run FencingNeeded({}) at 1
+  settle for 90s
+  expect emitted(FenceAnswer) == []
+  run Regular(nextRing, { 1 }) at 1
+  settle for 59s
+  expect emitted(FenceAnswer) == []
+  run FencingNeeded({ 2: asking("on") }) at 1
+  settle for 2s
+  expect emitted(FenceAnswer) == [FenceAnswer(2, Dropped)] and 1.timeouts == {} and 1.unordered == {}
+}
+
 scenario "an unfencing is interrupted by any ring, and by a fencing" on ScriptedServices {
   run FencingOrdered(2, asking("on"), origin: 1) at 1
   run FencingOver(2, "on", done: true, succeeded: {}) at 1

@@ -39,6 +39,11 @@ function answerTo(name: string, action: string, outcome: FenceOutcome | undefine
       return {
         error: `${name} is in a new ring before its fence device has answered, so the fencing is not confirmed and may be missing from the history. Its uptime shows whether it was reset`,
       }
+    case 'Dropped':
+      return {
+        error: `${what} is not confirmed: a change of the membership has ended the request, and no member is fencing the node now; ${uncertain}`,
+        code: 'unconfirmed',
+      }
     case undefined:
       return { error: `${what} has not ended after ${timeoutMs / 1000} s; ${uncertain}`, code: 'unconfirmed' }
   }
@@ -87,6 +92,7 @@ export function fenceRequests(
     if (typeof ordered === 'object' && 'error' in ordered && !begun)
       return (await succeedsWithin(joins ? lateMs : 0)) ? { done: true } : ordered
     const result = await awaitWithTimeout(clock, timeoutMs, outcome)
+    if (result === 'Dropped' && (await succeedsWithin(0))) return { done: true }
     // A target that reboots quickly joins the next ring, and only that ring delivers the result.
     if (result !== 'Interrupted' || action === 'on' || !(await succeedsWithin(lateMs)))
       return answerTo(name, action, result)
