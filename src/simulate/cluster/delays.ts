@@ -106,7 +106,8 @@ export function plannerOf(world: World, process: Process, clock: Clock): Planner
     inThread: async ({ compute }, signal) => {
       delayedPlans.set(process, (delayedPlans.get(process) ?? 0) + 1)
       await delayed(world, process, clock, kinds)
-      delayedPlans.set(process, (delayedPlans.get(process) ?? 0) - 1)
+      // The controller learns of the result in a later event, and a timer that is due at the same moment comes first.
+      world.clock.at(world.clock.now() + 1, () => delayedPlans.set(process, (delayedPlans.get(process) ?? 0) - 1))
       signal?.throwIfAborted()
       return compute()
     },

@@ -1,6 +1,6 @@
 import type { FencedBy, FencingWanted } from '../../../gen/cluster/fencer.ts'
 import { isActivation } from '../../../gen/cluster/gate.ts'
-import type { Execute, Serving } from '../../../gen/cluster/messages.ts'
+import type { Announce, Execute, Serving } from '../../../gen/cluster/messages.ts'
 import type { Regular } from '../../../gen/totem/types.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { isQuorate } from './daemon-state.ts'
@@ -10,6 +10,10 @@ import { type Machine, type Process, violate, type World } from './world.ts'
 interface Witness {
   regular?: Regular
   hasMetOthers?: true
+  /** It has been in a ring of all nodes, so no other partition can have acted without fencing it. */
+  hasMetAll?: true
+  /** What it has last reported of its stored state. */
+  stateAge?: string
   /** The last quorate ring that it has shared with each node. */
   readonly lastShared: Map<NodeId, number>
   /** For each absent node whose fencing it has recorded, the ring on which it did. */
@@ -19,7 +23,8 @@ interface Witness {
 /**
  * Checks that a node is fenced at most once for one loss. It is lost again only if it may have become active since its fencers last saw
  * it: it was in a ring with quorum, began a start, or met another node with a new daemon. No node can know whether that came before or
- * after the fencing. A fencing is also repeated if no member has recorded the first.
+ * after the fencing. A fencing is also repeated if no member has recorded the first, or if a member that has crashed may have forgotten a
+ * quorum with that node, and no other member can rule that out.
  */
 export function watchFencings(world: World): void {
   const witnesses = new WeakMap<Process, Witness>()
@@ -53,6 +58,7 @@ export function watchFencings(world: World): void {
     const witness = witnessOf(process)
     const members = witness.regular?.members.items ?? []
     if (isQuorate(process.machine)) noteActivity(process, members)
+    if (members.length === process.machine.site?.machines.length) witness.hasMetAll = true
     if (witness.hasMetOthers || members.length < 2) return
     witness.hasMetOthers = true
     noteActivity(process, [process.machine.nodeid])
@@ -66,13 +72,16 @@ export function watchFencings(world: World): void {
   function check(process: Process, { node, request }: FencingWanted): void {
     const [target, ring] = [peerOf(process, node), witnessOf(process).regular]
     if (!target || !ring || request.action === 'on' || ordered.has(target) || ring.members.has(node)) return
-    const knows = (member: Machine | undefined): boolean => {
-      const witness = witnesses.get(member?.processes.get('node') as Process)
-      if (witness?.regular?.ring.seq !== ring.ring.seq) return false
+    const present = ring.members.items
+      .flatMap(id => witnesses.get(peerOf(process, id)?.processes.get('node') as Process) ?? [])
+      .filter(one => one.regular?.ring.seq === ring.ring.seq)
+    const vouches = (one: Witness): boolean => one.hasMetAll === true || one.stateAge === 'SinceQuorum'
+    if (present.some(one => one.stateAge === 'MayBeOutdated') && !present.some(vouches)) return
+    const knows = (witness: Witness): boolean => {
       const isRecorded = (witness.fencedOn.get(node) ?? ring.ring.seq) < ring.ring.seq
       return isRecorded && (activeOn.get(target) ?? 0) <= (witness.lastShared.get(node) ?? -1)
     }
-    if (ring.members.items.map(id => peerOf(process, id)).some(knows))
+    if (present.some(knows))
       violate(world, 'oneFencingPerLoss', `${process.machine.name} fences ${target.name} again for the same loss`)
   }
 
@@ -80,6 +89,9 @@ export function watchFencings(world: World): void {
     Regular: install,
     Synchronized: report,
     Serving: serve,
+    Announce: (process, { word }: Announce) => {
+      if (word.kind === 'StatusReport') witnessOf(process).stateAge = word.knowledge.stateAge
+    },
     QuorumChanged: (process, { quorate, members }: { quorate: boolean; members: Iterable<NodeId> }) =>
       quorate && noteActivity(process, members),
     Execute: (process, { job }: Execute) => isActivation(job) && noteActivity(process, [process.machine.nodeid]),

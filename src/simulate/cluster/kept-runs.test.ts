@@ -110,3 +110,39 @@ test('a promotion waits for the open probe of a satellite in its grace period, a
   expect(violation).toBeUndefined()
   expect(log).toContain('a2: [db is promoted]')
 })
+
+test('no message is lost between links with different MTUs, so a new ring acts at once', async () => {
+  const { violation, log } = await replay('links-with-different-mtus', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toContain('link 1 to node 3 has an MTU of 1499')
+})
+
+test('an operator is told that a new ring has dropped a request to fence', async () => {
+  const { violation, log } = await replay('dropped-fencing-order', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toContain('fencing of a3 is not confirmed: a change of the membership has ended the request')
+})
+
+test('a member that has abandoned a computation tells the next ring that it cannot plan', async () => {
+  const { violation, log } = await replay('abandoned-before-new-ring', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toContain('a2: the plan has failed')
+})
+
+test('a change that a disjoint quorum of a new nodelist has missed returns with the node that has stored it', async () => {
+  const { violation, log } = await replay('removed-while-growing', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a4: formed ring \S+ with 2 4.*a4: CIB synchronised: epoch 1 \S+ \S+ replaces epoch 0/s)
+})
+
+test.each([
+  ['drain-after-hidden-pause', 'a1 booth: shop: waiting for its resources to stop'],
+  ['late-digest', 'a2: a1 has computed another plan'],
+  ['plan-ends-at-resume', 'a1: the plan has failed'],
+  ['blocked-shutdown', 'a2: the shutdown is blocked'],
+  ['fencing-in-doubt', 'a2: decided to fence a1'],
+])('the checks raise no false alarm in %s', async (name, line) => {
+  const { violation, log } = await replay(name, 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toContain(line)
+})

@@ -2,7 +2,7 @@ import { isIP } from 'node:net'
 import type { Planned } from '../../../gen/cluster/messages.ts'
 import type { NodeConf } from '../../formats/corosync-conf.ts'
 import { nameIn } from '../../runtime/resources/cluster.ts'
-import { clusterAt, replicatorAt } from './daemon-state.ts'
+import { clusterAt, membersAt, replicatorAt } from './daemon-state.ts'
 import { foreignResource } from './foreign-state.ts'
 import type { Fault } from './schedule.ts'
 import { request, whenRunning } from './system.ts'
@@ -42,6 +42,9 @@ export function runLifeCycle(world: World): LifeCycle {
   /** The daemons that have yet to accept the latest corosync.conf. */
   const outdated = new Set<Process>()
   let reloadedAt = 0
+  /** No ring has had a majority of the nodes since one was added. A removal then allows a quorum that is disjoint from an earlier one. */
+  let isGrowing = false
+  const hasMajority = (): boolean => site.machines.some(one => 2 * (membersAt(one)?.size ?? 0) > site.machines.length)
   const entryOf = ({ nodeid, name }: Machine): NodeConf => ({ id: nodeid, name, address: `10.0.1.${nodeid}`, votes: 1 })
 
   function* until(condition: () => boolean): Procedure {
@@ -140,8 +143,10 @@ export function runLifeCycle(world: World): LifeCycle {
       install(next)
       commission([...site.machines, next])
       writeFiles(site.machines)
+      isGrowing = true
     } else if (fault.kind === 'remove-node' && old && others.length >= 3) {
       yield* shutDown(old)
+      if (isGrowing) for (const one of world.observers) one.stateLost?.(old, 'node')
       commission(others)
       writeFiles(others)
     } else if (fault.kind !== 'add-node' && old && next?.nodeid === old.nodeid) yield* succeed(old, next, fault)
@@ -168,7 +173,10 @@ export function runLifeCycle(world: World): LifeCycle {
   })
   return {
     request: fault => void (fault.kind.endsWith('-node') && queue.push(carryOut(fault))),
-    advance: () => void (queue[0]?.next().done && queue.shift()),
+    advance: () => {
+      isGrowing &&= !hasMajority()
+      if (queue[0]?.next().done) queue.shift()
+    },
     isBusy: () => queue.length > 0,
   }
 }

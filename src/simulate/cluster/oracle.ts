@@ -44,7 +44,7 @@ export interface Oracle {
 }
 
 /** `excuses`: whether the assumptions no longer require this machine to have stopped what depends on the ticket. */
-export function createOracle(world: World, spec: Spec, { excuses, isBlind }: Assumptions): Oracle {
+export function createOracle(world: World, spec: Spec, { excuses, isBlind, isUnaware }: Assumptions): Oracle {
   const named = monitors.map(name => ({ name }))
   const [allSites, perSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
   const local = new Map(world.sites.map(site => [site, watchers(perSite, spec)]))
@@ -65,8 +65,8 @@ export function createOracle(world: World, spec: Spec, { excuses, isBlind }: Ass
   }
   /** Reports a lease in true time, corrected for the drift of the member's clock. */
   function lease({ site, name, rate }: Machine, signal: WriteTicket): void {
-    // A drain only repeats what is left of the lease, in standby. If all clocks stood still, that lease has ended in true time.
-    if ((signal as Named).kind === 'DrainTicket' && isBlind(site as Site)) return
+    // A drain only repeats what is left of the lease, in standby. If the timers have missed a pause, it has ended in true time.
+    if ((signal as Named).kind === 'DrainTicket' && isUnaware(site as Site)) return
     const index = world.sites.indexOf(site as Site)
     sendSignal(allSites, { kind: 'RecordedAt', time: Math.floor(world.clock.now()) }, index)
     const text = (): string => `${name} grants the ticket during the lease of another site`

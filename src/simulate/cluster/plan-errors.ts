@@ -1,8 +1,8 @@
+import type { Regular, Ring } from '../../../gen/totem/types.ts'
 import type { AnyMachine } from '../../core/machine.ts'
 import { Memo } from '../../core/memo.ts'
 import type { Random } from '../../core/random.ts'
 import { key } from '../../core/value.ts'
-import { controllerAt } from './daemon-state.ts'
 import { hasDelayedPlan } from './delays.ts'
 import type { Fault } from './schedule.ts'
 import { namesIn, type Setup } from './setup.ts'
@@ -39,8 +39,14 @@ export function withPlanErrors(world: World, machine: Machine, spec: (name: stri
 /** Returns a test of whether a planted error or delay explains that a machine's plan has failed, or differs from another member's. */
 export function plantedErrors(world: World): (machine: Machine, signal: 'PlanFailed' | 'PlansDiffer') => boolean {
   const failedOn = new Set<string>()
+  // The controller's state would not do: a step that takes delayed deliveries may end on a later ring than that of its signal.
+  const rings = new Map<Machine, Ring>()
+  world.observers.push({
+    handlerFor: ({ machine }, kind) =>
+      kind === 'Regular' ? signal => void rings.set(machine, (signal as Regular).ring) : undefined,
+  })
   return (machine, signal) => {
-    const ring = `${world.sites.indexOf(machine.site as Site)} ${key(controllerAt(machine)?.ring ?? null)}`
+    const ring = `${world.sites.indexOf(machine.site as Site)} ${key(rings.get(machine) ?? null)}`
     if (signal === 'PlansDiffer') return failedOn.has(ring)
     failedOn.add(ring)
     return faultOn(world, machine, 'plan-throws') !== undefined || hasDelayedPlan(machine)

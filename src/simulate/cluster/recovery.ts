@@ -25,6 +25,7 @@ import { faultOn, isRunning, type Machine, type Site, setPower, violate, type Wo
 
 /** A machine is idle only if no agent, except recurring monitors, has ended on it for this time. */
 const quietTime = 3000
+const shutdownEscalation = 1_200_000
 
 interface Witnesses {
   readonly oracle: Oracle
@@ -75,6 +76,15 @@ export function hasRecovered(world: World, witnesses: Witnesses, overdue: boolea
     for (const machine of [...site.machines, ...site.remotes])
       checkChanges(world, operator, machine, oracle.quorumsIntersect(site))
   return true
+}
+
+/** A resource in maintenance may block the stops of others, and their node's shutdown then lasts until `shutdown-escalation`. */
+export function escalationTime({ machines }: World): number {
+  const mayBeBlocked = (machine: Machine): boolean => {
+    const cluster = machine.processes.get('node')?.terminating ? clusterAt(machine) : undefined
+    return cluster !== undefined && resourceStatuses(cluster, []).some(one => one.maintenance)
+  }
+  return machines.some(mayBeBlocked) ? shutdownEscalation : 0
 }
 
 /** Has the operator clean up the failures of the troubled resource. Returns whether there are any. */

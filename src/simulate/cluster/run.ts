@@ -19,7 +19,7 @@ import { createOracle } from './oracle.ts'
 import { proposeActions } from './proposals.ts'
 import { runQuorumDevice } from './quorum-device.ts'
 import { recordDaemons } from './recording.ts'
-import { hasRecovered, supplyLostCib } from './recovery.ts'
+import { escalationTime, hasRecovered, supplyLostCib } from './recovery.ts'
 import { finishMemberChange } from './registry-files.ts'
 import { watchReplicas } from './replicas.ts'
 import { checkRestartHolds } from './replication.ts'
@@ -128,7 +128,7 @@ export async function runSchedule(
     const agentTimeouts = [...world.machines, ...world.satellites].flatMap(one =>
       [...one.agents].filter(agent => agent.faultyResource).map(agent => agent.timeout),
     )
-    left += Math.max(0, ...agentTimeouts)
+    left += Math.max(0, ...agentTimeouts) + escalationTime(world)
     function hasMembers(): boolean {
       if (finishMemberChange(world, left <= 0)) return true
       // A floating member stores each step in its cluster's CIB.
