@@ -121,7 +121,7 @@ model PlanAbandonedOnOne of ClusterGuarantees {
   always admitsPause: 2.abandonedFor != None and 2.delayedPlan == NoDelayedPlan implies 2.planFailed
   sometimes waits: 1.unableToPlan == { 2 }
   always eventually resumes: 1.idle and 2.idle
-  expect holds, distinct 2_526
+  expect holds, distinct 4_066
 }
 
 /// A node stops its resource, and leaves cleanly.
