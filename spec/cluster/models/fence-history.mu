@@ -53,15 +53,15 @@ model FenceHistories {
   expect holds, distinct 3_698
 }
 
-/// The target of an operator's request leaves, and no member fences it.
+/// The target of an operator's request goes for good, and no member fences it.
 model FencingOrderDropped {
   nodes 3 of Chroniclers
   world {
     views Regular, MulticastMessage, DeliverMessage
-    partitions <= 1
+    crashes <= 1
     operator OrderFencing at { 1 } <= 1
   }
   sometimes waits: 3 in 1.awaited and 3 not in 1.view
   leadsTo answered: 3 in 1.awaited and 3 not in 1.view ~> 3 not in 1.awaited
-  expect holds, distinct 14
+  expect holds, distinct 10
 }
