@@ -50,6 +50,11 @@ const runs: Readonly<Record<string, readonly Run[]>> = {
     { name: 'a ticket that is granted and revoked', files: /spare$/, events: 161, byCommand: true },
     { name: 'a ticket that is written to a node', files: /shop$/, events: 226, byCommand: true },
   ],
+  '0.7.0': [
+    { name: 'a failover', files: /^node-/, events: 2639, byCommand: true },
+    { name: 'a ticket that is granted and revoked', files: /spare$/, events: 168, byCommand: true },
+    { name: 'a ticket that is written to a node', files: /shop$/, events: 200, byCommand: true },
+  ],
 }
 
 const data = unpack(...Object.keys(runs).map(release => `releases/${release}`))
@@ -100,16 +105,18 @@ describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
 })
 
 test.each(
-  Object.entries({ '0.5.0': [1987, 110], '0.6.0': [2388, 224] }).flatMap(([release, [ofNodes, ofMembers]]) => [
-    { release, what: 'the stores of the nodes', names: ['cluster/node-1', 'cluster/node-2'], events: ofNodes },
-    {
-      release,
-      what: 'the stores of the members',
-      names: [1, 2, 3].map(id => `cluster/booth-${id}`),
-      events: ofMembers,
-    },
-    { release, what: 'a report', names: ['report.tar.gz'], events: ofNodes },
-  ]),
+  Object.entries({ '0.5.0': [1987, 110], '0.6.0': [2388, 224], '0.7.0': [2637, 200] }).flatMap(
+    ([release, [ofNodes, ofMembers]]) => [
+      { release, what: 'the stores of the nodes', names: ['cluster/node-1', 'cluster/node-2'], events: ofNodes },
+      {
+        release,
+        what: 'the stores of the members',
+        names: [1, 2, 3].map(id => `cluster/booth-${id}`),
+        events: ofMembers,
+      },
+      { release, what: 'a report', names: ['report.tar.gz'], events: ofNodes },
+    ],
+  ),
 )('the recordings of $release are accepted from $what', async ({ release, names, events }) => {
   const { status, stdout } = await muster(
     'conform',
