@@ -3,7 +3,7 @@
 /** The hash of each machine and monitor, by module and name. */
 export const $hashes = {
   'cluster/attributes.Attributes': '5fc863df00e5c38d4a823e88a0f6c6ff97bfa40f25551fde6b080886a42e988e',
-  'cluster/controller.Controller': 'e7d9bfbd1d2a44352e4f34996fa175d776ca4219faa4ccd2f95b6656679f98dc',
+  'cluster/controller.Controller': 'beeabd671b4ba5bc18e5f6e1d094ebe0f80c39511eae105305f74c00cc2372ce',
   'cluster/disruptions.NoNeedlessDisruption': 'f4fee61cc4da7a42beaf6bc44e8578e3368f0b6c62318be0ebe3cabcba30a9ae',
   'cluster/dry-runs.DryRunHolds': '4f1ee6fb6f0f51cf44747806906e6beefbfdcc5c2907ea5cfb558c53ce9a8d6d',
   'cluster/executor.Executor': '4d2f61bb7ae7e19d5f032a31e7e99cba791002b4a76a6d0862f1ffedee605747',
@@ -29,6 +29,7 @@ export const $hashes = {
   'cluster/models/evidence.RecordedActivity': 'd3de3e5429bb7c0ce3a520218c91bee7903386391a43d98c316185a7a509b688',
   'cluster/models/evidence.RecordedFencing': 'c9244ffba3cf69459649906579cffdbcc3b20c3a8e9da724acd3c3bb04497235',
   'cluster/models/failed-plans.Spoiler': 'c4043a4b54ec29e800cabafbd957f7bb116bf3d7caf3c8f8d0a33ee19aee14ea',
+  'cluster/models/failed-plans.Repeater': '71593ae81b8cffd42cc0851934904dd87daba040c52dd218178c0a13f4779779',
   'cluster/models/fence-consent.FencerHost': 'c958f960f9b89faed64e98c6abc525c3631d6a0b73478bd0f79d89276b9b962e',
   'cluster/models/fence-consent.Wiring': '6dc8b87a5f6feadf275be7cd7a0a51cd6e5c59a45a9e1e18cb37bcf30051a5b7',
   'cluster/models/fence-consent.Confinement': '024f9827ce6e456f4556ad0895f1ea9f69be2bc85474305b83443bad7d0c11a2',

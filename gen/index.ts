@@ -31,6 +31,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   RecordedActivity: () => import('./cluster/models/evidence.ts').then(one => one.RecordedActivity),
   RecordedFencing: () => import('./cluster/models/evidence.ts').then(one => one.RecordedFencing),
   Spoiler: () => import('./cluster/models/failed-plans.ts').then(one => one.Spoiler),
+  Repeater: () => import('./cluster/models/failed-plans.ts').then(one => one.Repeater),
   FencerHost: () => import('./cluster/models/fence-consent.ts').then(one => one.FencerHost),
   Wiring: () => import('./cluster/models/fence-consent.ts').then(one => one.Wiring),
   Confinement: () => import('./cluster/models/fence-consent.ts').then(one => one.Confinement),

@@ -1319,14 +1319,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(357, alter(state.replica, { cluster }))
+  state.replica = x.wrote(359, alter(state.replica, { cluster }))
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   reportDroppedRoles(x, protocol)
-  state.ringProtocol = x.wrote(358, protocol)
+  state.ringProtocol = x.wrote(360, protocol)
 }
 
 /**
@@ -1337,15 +1337,15 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(359, emptySet<NodeId>())
+  state.members = x.wrote(361, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(360, installed)
-  state.members = x.wrote(361, all)
+  state.ring = x.wrote(362, installed)
+  state.members = x.wrote(363, all)
 }
 
 /**
@@ -1361,7 +1361,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(362, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(364, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1374,9 +1374,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(363, now !== state.quorate)) return x.refuse(363) // the value is unchanged
-  state.quorate = x.wrote(364, now)
-  if (x.asked(365, has(keysOf(state.reports), self))) {
+  if (!x.asked(365, now !== state.quorate)) return x.refuse(365) // the value is unchanged
+  state.quorate = x.wrote(366, now)
+  if (x.asked(367, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1386,9 +1386,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    366,
+    368,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
-  )) return x.refuse(366)
+  )) return x.refuse(368)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1396,11 +1396,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(367, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(367)
-  state.unsavedSighting = x.wrote(368, null)
-  if (x.asked(369, state.reportAwaitsSave)) {
+  if (!x.asked(369, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(369)
+  state.unsavedSighting = x.wrote(370, null)
+  if (x.asked(371, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(370, state.quorumAwaitsSave)) {
+  } else if (x.asked(372, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1408,8 +1408,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(371, !established)) {
-    state.seen = x.wrote(372, emptyMap<NodeId, number>())
+  if (x.asked(373, !established)) {
+    state.seen = x.wrote(374, emptyMap<NodeId, number>())
   }
 }
 
@@ -1420,11 +1420,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    373,
+    375,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    374,
+    376,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1432,7 +1432,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(375, true)
+  state.mayBeOutdated = x.wrote(377, true)
 }
 
 /**
@@ -1443,50 +1443,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(376, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(378, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(377, same(theirs2, state.ring))) {
+      if (x.asked(379, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(378, has(keysOf(state.reports), from2))) {
+      if (x.asked(380, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(379, has(keysOf(state.reports), from2))) {
+      if (x.asked(381, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(380, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(382, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(381, same(theirs3, state.ring))) {
+      if (x.asked(383, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(382, same(theirs4, state.ring))) {
-        if (x.asked(383, fencer === self)) {
+      if (x.asked(384, same(theirs4, state.ring))) {
+        if (x.asked(385, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1494,7 +1494,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(384, has(keysOf(state.reports), from2))) {
+      if (x.asked(386, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1522,27 +1522,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(385, done2)) {
+      if (x.asked(387, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(386, holdsUpDeadMan(x, node2))) {
+      if (x.asked(388, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(387, done3)) {
+      if (x.asked(389, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(388, !state.unfencingFailed)) {
+      if (x.asked(390, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1554,7 +1554,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(389, has(keysOf(state.reports), from2))) {
+      if (x.asked(391, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1562,15 +1562,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(390, same(theirs, state.ring))) {
+      if (x.asked(392, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(391, same(theirs2, state.ring))) {
-        if (x.asked(392, fencer === self)) {
+      if (x.asked(393, same(theirs2, state.ring))) {
+        if (x.asked(394, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1578,7 +1578,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(393, has(keysOf(state.reports), from2))) {
+      if (x.asked(395, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1590,14 +1590,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(394, same(theirs3, state.ring))) {
+      if (x.asked(396, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(395, same(theirs4, state.ring))) {
+      if (x.asked(397, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1608,7 +1608,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(396, same(theirs5, state.ring))) {
+      if (x.asked(398, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1635,14 +1635,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(397, probes)
-  state.survived = x.wrote(398, sameBoot)
+  state.inherited = x.wrote(399, probes)
+  state.survived = x.wrote(400, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(399, true)
+  state.resetUnproven = x.wrote(401, true)
   doubtOwnRoles(x)
 }
 
@@ -1654,12 +1654,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    400,
+    402,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(400)
-  state.own = x.wrote(401, afterResult(x, state.own, job, ending))
+  )) return x.refuse(402)
+  state.own = x.wrote(403, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1669,32 +1669,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(402, done2 && action !== 'on')) {
-    state.fenced = x.wrote(403, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(404, done2 && action !== 'on')) {
+    state.fenced = x.wrote(405, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(404, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(406, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(405, has(state.rebooting, node) && has(state.members, node))) return x.refuse(405)
+  if (!x.asked(407, has(state.rebooting, node) && has(state.members, node))) return x.refuse(407)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(406, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(408, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(407, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(409, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1716,7 +1716,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(408, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(410, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1727,14 +1727,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(409, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+      if (x.asked(411, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
         setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:34:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(410, !has(online(x), node3))) {
+      if (x.asked(412, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1746,14 +1746,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(411, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(413, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(412, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(414, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
@@ -1773,7 +1773,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(413, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(415, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1783,12 +1783,12 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   const { state } = x
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
-  state.doubtedTickets = x.wrote(414, unsure)
-  if (x.asked(415, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(416, unsure)
+  if (x.asked(417, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(416, state.phase === 'Acting')) {
+  if (x.asked(418, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1796,11 +1796,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(417, !same(written, state.attributes))) return x.refuse(417) // nothing has changed
+  if (!x.asked(419, !same(written, state.attributes))) return x.refuse(419) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(418, written)
+  state.attributes = x.wrote(420, written)
   // the first transition on this ring will use them
-  if (!x.asked(419, state.phase === 'Acting')) return x.refuse(419)
+  if (!x.asked(421, state.phase === 'Acting')) return x.refuse(421)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1839,7 +1839,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(420, true)
+  state.held = x.wrote(422, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1850,15 +1850,15 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(421, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(421)
+  if (!x.asked(423, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(423)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:86:13')
-  if (x.asked(422, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(424, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:91:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      423,
+      425,
       hostOf(
         valueAt(
           state.steps,
@@ -1871,7 +1871,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(424, true)
+  state.held = x.wrote(426, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1894,12 +1894,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(425, state.held || !same(without2, state.unheard))) return x.refuse(425)
-  if (x.asked(426, !same(without2, state.unheard))) {
+  if (!x.asked(427, state.held || !same(without2, state.unheard))) return x.refuse(427)
+  if (x.asked(428, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(427, false)
-  state.unheard = x.wrote(428, without2)
+  state.held = x.wrote(429, false)
+  state.unheard = x.wrote(430, without2)
   afterEvent(x)
 }
 
@@ -1907,7 +1907,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(429, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(429)
+  if (!x.asked(431, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(431)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1920,7 +1920,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(430, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(432, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1933,7 +1933,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(431, id === shutdownBarrierId)) return x.refuse(431) // the answer is for the runtime
+  if (!x.asked(433, id === shutdownBarrierId)) return x.refuse(433) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1941,7 +1941,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(432, state.phase === 'Acting')) {
+  if (x.asked(434, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1950,12 +1950,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(433, state.phase === 'Acting' && self === senior(x))) return x.refuse(433)
+  if (!x.asked(435, state.phase === 'Acting' && self === senior(x))) return x.refuse(435)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    434,
+    436,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1964,15 +1964,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(435, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(437, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    436,
+    438,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(436)
+  )) return x.refuse(438)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -2005,23 +2005,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(437, sendsTicks(x))) return x.refuse(437) // another member keeps the time
+  if (!x.asked(439, sendsTicks(x))) return x.refuse(439) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(438, state.phase === 'Acting')) return x.refuse(438) // a new ring gets a transition anyway
+  if (!x.asked(440, state.phase === 'Acting')) return x.refuse(440) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(439, size(instances) !== 0)) return x.refuse(439) // nothing was left active
+  if (!x.asked(441, size(instances) !== 0)) return x.refuse(441) // nothing was left active
   state.roles = x.wrote(
-    440,
+    442,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2029,7 +2029,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(441, state.dissenter !== null)) {
+  if (x.asked(443, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2038,10 +2038,10 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(442, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(442)
-  state.delayedPlan = x.wrote(443, 'PatientPlan')
+  if (!x.asked(444, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(444)
+  state.delayedPlan = x.wrote(445, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(444, usesTickets || afterHalt)) {
+  if (x.asked(446, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2050,9 +2050,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(445, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(447, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(446, usesTickets)) {
+  } else if (x.asked(448, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2060,17 +2060,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(447, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(448, null)
+  if (x.asked(449, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(450, null)
   }
-  state.delayedPlan = x.wrote(449, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(451, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(450, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(452, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2088,15 +2088,15 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(451, 'HungPlan')
+  state.abandonedFor = x.wrote(453, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(452, state.phase === 'Waiting' || isVacating(planInput(x)))) {
-    x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:102:54'))
+  if (x.asked(454, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+    x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:105:54'))
   }
 }
 
@@ -4267,10 +4267,16 @@ function abandonUrgentPlan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/overdue-plans.mu */
+/**
+ * The runtime then repeats the step that wanted the plan. If that step ends the pause itself and plans again, it is undone again, so
+ * the second pause must last for its whole time. (spec/cluster/controller/overdue-plans.mu)
+ */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(266, 'NoDelayedPlan')
+  if (x.asked(266, has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(267, 'HungPlan')
+  }
+  state.delayedPlan = x.wrote(268, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   noteFailedPlan(x, why)
@@ -4285,10 +4291,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    267,
+    269,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(268, 'LostTicket')
+  state.abandonedFor = x.wrote(270, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4296,7 +4302,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    269,
+    271,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4309,10 +4315,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(270, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(271, null)
+  if (x.asked(272, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(273, null)
   }
-  if (x.asked(272, state.planFailed)) {
+  if (x.asked(274, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4326,29 +4332,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(273, true)
-  state.onlyNotified = x.wrote(274, false)
-  state.restarting = x.wrote(275, emptySet<number>())
+  state.stale = x.wrote(275, true)
+  state.onlyNotified = x.wrote(276, false)
+  state.restarting = x.wrote(277, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(276, completing)
+  state.restarting = x.wrote(278, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(277, union(state.lasting, ids))
+  state.lasting = x.wrote(279, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(278, now)
-  state.index = x.wrote(279, indexOf(state.steps))
+  state.steps = x.wrote(280, now)
+  state.index = x.wrote(281, indexOf(state.steps))
 }
 
 /**
@@ -4360,7 +4366,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    280,
+    282,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4368,10 +4374,10 @@ function afterEvent(x: ControllerWork): void {
   }
   resumePlans(x)
   reviewStanding(x)
-  if (x.asked(281, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(283, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(282, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(284, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4381,7 +4387,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(283, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(285, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
@@ -4393,34 +4399,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(284, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(286, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(285, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(286, state.stale)) {
+  if (!x.asked(287, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(288, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(287, !state.held)) return // satellites have yet to report
-  if (!x.asked(288, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(289, state.stale && !underWay(x))) {
+  if (!x.asked(289, !state.held)) return // satellites have yet to report
+  if (!x.asked(290, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(291, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(290, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(292, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(291, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(293, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:117:5')
     computeTransition(x)
   }
-  if (x.asked(292, state.stale)) {
-    state.due = x.wrote(293, emptySet<number>())
-    state.backlog = x.wrote(294, emptyMap<number, List<number>>())
+  if (x.asked(294, state.stale)) {
+    state.due = x.wrote(295, emptySet<number>())
+    state.backlog = x.wrote(296, emptyMap<number, List<number>>())
   }
-  if (!x.asked(295, !state.stale)) return // actions are in flight
+  if (!x.asked(297, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(296, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(298, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:125:5')
     for (const id of next.items) {
       admit(x, id)
@@ -4428,9 +4434,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(297, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(299, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(298, size(absent) >= size(state.members))) {
+    if (x.asked(300, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4458,9 +4464,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(299, emptySet<number>())
+  state.due = x.wrote(301, emptySet<number>())
   if (x.asked(
-    300,
+    302,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -4478,8 +4484,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:160:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(301, isFull(x, h))) {
-        state.backlog = x.wrote(302, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(303, isFull(x, h))) {
+        state.backlog = x.wrote(304, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4495,10 +4501,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:169:54'))
-  for (let turn = 0; x.asked(303, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(305, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:169:5')
     if (x.asked(
-      304,
+      306,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:10')) &&
         !valueAt(
           state.steps,
@@ -4511,7 +4517,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    305,
+    307,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4523,21 +4529,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      306,
+      308,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(307, false)
+      state.onlyNotified = x.wrote(309, false)
     }
-    state.due = x.wrote(308, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(310, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      309,
+      311,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:39')),
     )
-    state.steps = x.wrote(310, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(312, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4546,7 +4552,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(311, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(313, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:198:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -4581,12 +4587,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(312, planned === null)) {
+  if (x.asked(314, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(313, planned !== null)) return // a member cannot plan
+  if (!x.asked(315, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(314, planned.begins)) {
+    if (x.asked(316, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4606,14 +4612,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(315, emptySet<number>())
-  state.stale = x.wrote(316, false)
-  state.restarting = x.wrote(317, emptySet<number>())
+  state.lasting = x.wrote(317, emptySet<number>())
+  state.stale = x.wrote(318, false)
+  state.restarting = x.wrote(319, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(318, planned)
-  state.index = x.wrote(319, indexOf(state.steps))
-  state.due = x.wrote(320, keysOf(state.steps))
-  state.backlog = x.wrote(321, emptyMap<number, List<number>>())
+  state.steps = x.wrote(320, planned)
+  state.index = x.wrote(321, indexOf(state.steps))
+  state.due = x.wrote(322, keysOf(state.steps))
+  state.backlog = x.wrote(323, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4622,14 +4628,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(322, unabortable(state.steps, work))
+  state.lasting = x.wrote(324, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(323, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(325, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(324, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(326, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4648,24 +4654,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(325, admitted)) return // the gate has refused it
+  if (!x.asked(327, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
-  if (x.asked(326, job.task === taskStart)) {
+  if (x.asked(328, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(327, has(state.remotes, h))) {
+  if (x.asked(329, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(328, route !== null)) {
+  if (x.asked(330, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(329, h === place(x))) {
+  if (x.asked(331, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4686,19 +4692,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:308:59'))
         : false,
   )
-  if (x.asked(330, hostOf(step) === null || unreachable)) {
+  if (x.asked(332, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(331, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(333, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      332,
+      334,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:315:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(333, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(335, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4718,9 +4724,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(334, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(336, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(335, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(337, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4741,12 +4747,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(336, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(338, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(337, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(339, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4762,34 +4768,34 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
 /** spec/cluster/older-protocols/status-reports.mu */
 function sendSeparateMessages(x: ControllerWork, mine: MemberStatus, known: Knowledge): void {
   const { state } = x
-  if (x.asked(338, size(known.doubted) !== 0)) {
+  if (x.asked(340, size(known.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: known.doubted }),
     }))
   }
-  if (x.asked(339, !same(known.carryover, noKnowledge.carryover))) {
+  if (x.asked(341, !same(known.carryover, noKnowledge.carryover))) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CarriedOver$({ kind: 'CarriedOver', ring: state.ring, carryover: known.carryover }),
     }))
   }
-  if (x.asked(340, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
+  if (x.asked(342, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
   }
-  if (x.asked(341, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(343, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: RolesKnown$({ kind: 'RolesKnown', ring: state.ring, report: known.roles }),
     }))
   }
-  if (x.asked(342, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
+  if (x.asked(344, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: known.deletions }),
     }))
   }
-  if (x.asked(343, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(345, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
   x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
@@ -4801,42 +4807,42 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(344, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(346, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, separateKnowledge(x, from2))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(345, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(346, union(state.doubts, resources))
+      if (x.asked(347, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(348, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs3, carryover } = msg
-      if (x.asked(347, same(theirs3, state.ring))) {
-        state.carried = x.wrote(348, put(state.carried, from2, carryover))
+      if (x.asked(349, same(theirs3, state.ring))) {
+        state.carried = x.wrote(350, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs4 } = msg
-      if (x.asked(349, same(theirs4, state.ring))) {
+      if (x.asked(351, same(theirs4, state.ring))) {
         setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs5, report: report2 } = msg
-      if (x.asked(350, same(theirs5, state.ring))) {
-        state.roleReports = x.wrote(351, put(state.roleReports, from2, report2))
+      if (x.asked(352, same(theirs5, state.ring))) {
+        state.roleReports = x.wrote(353, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs6, deletions: known } = msg
-      if (x.asked(352, same(theirs6, state.ring))) {
+      if (x.asked(354, same(theirs6, state.ring))) {
         addDeletions(x, known)
         break matched
       }
@@ -4851,9 +4857,9 @@ function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2
 /** spec/cluster/older-protocols/status-reports.mu */
 function forgetSeparateMessages(x: ControllerWork): void {
   const { state } = x
-  state.doubts = x.wrote(353, emptySet<string>())
-  state.carried = x.wrote(354, emptyMap<NodeId, Carryover>())
-  state.roleReports = x.wrote(355, emptyMap<NodeId, RoleReport>())
+  state.doubts = x.wrote(355, emptySet<string>())
+  state.carried = x.wrote(356, emptyMap<NodeId, Carryover>())
+  state.roleReports = x.wrote(357, emptyMap<NodeId, RoleReport>())
 }
 
 /**
@@ -4863,7 +4869,7 @@ function forgetSeparateMessages(x: ControllerWork): void {
 function reportDroppedRoles(x: ControllerWork, protocol: number): void {
   const { state } = x
   // no record ceases to count
-  if (!x.asked(356, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
+  if (!x.asked(358, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
   for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
     x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
   }
@@ -5624,193 +5630,195 @@ const sites: readonly Site[] = [
   /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
   /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
   /* 265 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 107, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 109, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 113, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 120, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'planFailed' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
-  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
-  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 291 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
-  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 296 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
-  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 301 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 303 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 311 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
-  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
-  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
-  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
-  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
-  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 337 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 338 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
-  /* 339 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
-  /* 341 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
-  /* 342 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
-  /* 343 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
-  /* 344 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
-  /* 345 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
-  /* 346 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 347 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 349 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
-  /* 350 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 352 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 354 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 355 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 356 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
-  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 363 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
-  /* 366 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 367 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 370 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 376 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
-  /* 377 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
-  /* 378 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
-  /* 379 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
-  /* 380 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
-  /* 381 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
-  /* 382 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
-  /* 383 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
-  /* 384 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
-  /* 385 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
-  /* 386 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 387 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
-  /* 388 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
-  /* 389 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
-  /* 390 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
-  /* 391 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
-  /* 392 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
-  /* 393 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
-  /* 394 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
-  /* 395 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
-  /* 396 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 408 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 409 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 410 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 37, column: 33, text: 'node not in online()' },
-  /* 411 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 412 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 40, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 46, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 64, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 69, column: 8, text: 'phase == Acting' },
-  /* 417 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 73, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 418 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 75, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 76, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 425 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
-  /* 427 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 429 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 436 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 437 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 438 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 439 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 440 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 441 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
-  /* 442 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 443 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 444 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
-  /* 445 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
-  /* 447 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
-  /* 448 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 449 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 450 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 451 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 452 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 102, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 96, column: 8, text: 'armed(planPause)' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 96, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 97, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 112, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 116, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 123, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 123, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 124, column: 8, text: 'planFailed' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
+  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 293 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
+  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
+  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 298 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
+  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 303 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 305 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 313 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
+  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
+  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
+  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
+  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
+  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 334 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 335 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 337 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 338 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 339 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
+  /* 341 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
+  /* 342 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
+  /* 343 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
+  /* 344 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
+  /* 345 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
+  /* 346 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
+  /* 347 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 349 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
+  /* 350 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 351 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
+  /* 352 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
+  /* 353 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 354 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
+  /* 355 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 356 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 357 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 358 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
+  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 365 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 367 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
+  /* 368 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 369 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 372 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 373 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 378 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
+  /* 379 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
+  /* 380 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
+  /* 381 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
+  /* 382 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
+  /* 383 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
+  /* 384 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
+  /* 385 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
+  /* 386 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
+  /* 387 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
+  /* 388 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 389 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
+  /* 390 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
+  /* 391 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
+  /* 392 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
+  /* 393 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
+  /* 394 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
+  /* 395 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
+  /* 396 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
+  /* 397 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
+  /* 398 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
+  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 402 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 408 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 410 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 411 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 412 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 37, column: 33, text: 'node not in online()' },
+  /* 413 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 414 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 40, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 46, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 64, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 69, column: 8, text: 'phase == Acting' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 73, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 75, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 76, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 422 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 426 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
+  /* 429 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 430 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
+  /* 435 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 438 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 439 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 440 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 441 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
+  /* 444 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 445 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
+  /* 447 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 448 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
+  /* 449 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
+  /* 450 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 451 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 452 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 453 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 454 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 105, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {

@@ -19,6 +19,14 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
+  type AbandonPlan,
+  AbandonPlanShape,
+  type PlanDelayed,
+  PlanDelayedShape,
+} from '../../cluster/controller/overdue-plans.ts'
+import {
+  type Announce,
+  AnnounceShape,
   type Cluster,
   type ClusterRequest,
   ClusterShape,
@@ -57,6 +65,7 @@ const RscTicket$ = maker<Constraint>('kind', '_1')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
 const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
 const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const PlanDelayed$ = maker<PlanDelayed>('kind', 'waited', 'vacating', 'afterHalt')
 
 /** A location for a resource that does not exist is a runtime error in the scheduler. */
 export function unplannable(given2: Cluster): Cluster {
@@ -105,7 +114,7 @@ type SpoilerReading = Reading<SpoilerConfig, SpoilerState>
 type SpoilerWork = Work<SpoilerConfig, SpoilerState>
 
 /** The state before `start`. */
-function fresh(): SpoilerState {
+function freshOfSpoiler(): SpoilerState {
   return {
     original: List.of<Cluster>(),
     toggles: 0,
@@ -115,7 +124,7 @@ function fresh(): SpoilerState {
 }
 
 /** A state to write to. */
-function copy(state: SpoilerState): Open<SpoilerState> {
+function copyOfSpoiler(state: SpoilerState): Open<SpoilerState> {
   return {
     original: state.original,
     toggles: state.toggles,
@@ -125,7 +134,7 @@ function copy(state: SpoilerState): Open<SpoilerState> {
 }
 
 /** Which handler takes an input of this name, or why none does. */
-function react(name: string): Reaction<SpoilerWork> {
+function reactOfSpoiler(name: string): Reaction<SpoilerWork> {
   return match<string, Reaction<SpoilerWork>>(name)
     .with('start', () => () => {})
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
@@ -170,13 +179,13 @@ function onSpoilCopy(x: SpoilerWork): void {
   }))
 }
 
-const settings: Settings<SpoilerConfig> = {
+const settingsOfSpoiler: Settings<SpoilerConfig> = {
   fields: [],
   defaults: {},
   requires: [],
 }
 
-const sites: readonly Site[] = [
+const sitesOfSpoiler: readonly Site[] = [
   /* 0 */ { kind: 'if', file, line: 47, column: 8, text: 'original == []' },
   /* 1 */ { kind: 'assign', file, line: 47, column: 25, text: 'original := [cluster]', field: 'original' },
   /* 2 */ { kind: 'if', file, line: 48, column: 8, text: 'isSpoilt' },
@@ -187,14 +196,14 @@ const sites: readonly Site[] = [
   /* 7 */ { kind: 'assign', file, line: 59, column: 5, text: 'isSpoilt := true', field: 'isSpoilt' },
 ]
 
-const rules: Rules<SpoilerConfig, SpoilerState> = {
+const rulesOfSpoiler: Rules<SpoilerConfig, SpoilerState> = {
   state: [
     { name: 'original', shape: { kind: 'list', of: ClusterShape }, durable: false },
     { name: 'toggles', shape: { kind: 'int' }, durable: false },
     { name: 'isSpoilt', shape: { kind: 'bool' }, durable: false },
   ],
-  fresh,
-  react,
+  fresh: freshOfSpoiler,
+  react: reactOfSpoiler,
   draft: (before, write) => produce<SpoilerState, Open<SpoilerState>>(before, write),
 }
 
@@ -207,18 +216,123 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
   hash: $hashes['cluster/models/failed-plans.Spoiler'],
-  config: settings.fields,
+  config: settingsOfSpoiler.fields,
   phases: [],
-  state: rules.state,
+  state: rulesOfSpoiler.state,
   timers: [],
   receives: [],
   hears: [SynchronizedShape, ToggleCibShape, SpoilCopyShape],
   sends: [],
   emits: [ReconfiguredShape, SubmitRequestShape],
-  sites,
-  rules,
-  configure: (self, given) => configure(settings, self, given),
-  initial: (context, kept) => firstState(rules, context, kept),
-  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
-  quick: quickStep(rules, copy),
+  sites: sitesOfSpoiler,
+  rules: rulesOfSpoiler,
+  configure: (self, given) => configure(settingsOfSpoiler, self, given),
+  initial: (context, kept) => firstState(rulesOfSpoiler, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSpoiler, context, state, input, watch),
+  quick: quickStep(rulesOfSpoiler, copyOfSpoiler),
+}
+
+export interface RepeaterConfig {}
+
+export interface RepeaterState {
+  readonly abandonments: number
+  readonly hasResumed: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type RepeaterGiven = Given<RepeaterConfig>
+type RepeaterReading = Reading<RepeaterConfig, RepeaterState>
+type RepeaterWork = Work<RepeaterConfig, RepeaterState>
+
+/** The state before `start`. */
+function freshOfRepeater(): RepeaterState {
+  return {
+    abandonments: 0,
+    hasResumed: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRepeater(state: RepeaterState): Open<RepeaterState> {
+  return {
+    abandonments: state.abandonments,
+    hasResumed: state.hasResumed,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRepeater(name: string): Reaction<RepeaterWork> {
+  return match<string, Reaction<RepeaterWork>>(name)
+    .with('start', () => () => {})
+    .with('AbandonPlan', () => x => onAbandonPlan(x))
+    .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+function onAbandonPlan(x: RepeaterWork): void {
+  const { state } = x
+  state.abandonments = x.wrote(0, int(state.abandonments + 1, '134:21'))
+  if (x.asked(1, state.abandonments === 1)) {
+    x.emit(PlanDelayed$({ kind: 'PlanDelayed', waited: 0, vacating: true, afterHalt: false }))
+  }
+}
+
+function onAnnounce(x: RepeaterWork, { word: msg }: Announce): void {
+  const { state } = x
+  if (x.asked(2, msg.kind === 'CanPlan')) {
+    state.hasResumed = x.wrote(3, true)
+  }
+}
+
+const settingsOfRepeater: Settings<RepeaterConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfRepeater: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 134, column: 5, text: 'abandonments := abandonments + 1', field: 'abandonments' },
+  /* 1 */ { kind: 'if', file, line: 135, column: 8, text: 'abandonments == 1' },
+  /* 2 */ { kind: 'if', file, line: 138, column: 8, text: 'msg is CanPlan' },
+  /* 3 */ { kind: 'assign', file, line: 138, column: 25, text: 'hasResumed := true', field: 'hasResumed' },
+]
+
+const rulesOfRepeater: Rules<RepeaterConfig, RepeaterState> = {
+  state: [
+    { name: 'abandonments', shape: { kind: 'int' }, durable: false },
+    { name: 'hasResumed', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfRepeater,
+  react: reactOfRepeater,
+  draft: (before, write) => produce<RepeaterState, Open<RepeaterState>>(before, write),
+}
+
+/**
+ * A runtime that repeats a step after an abandoned plan, and finds that this step has ended the pause and wants a plan again.
+ */
+export const Repeater: Machine<RepeaterConfig, RepeaterState, {
+  hears: AbandonPlan | Announce,
+  emits: PlanDelayed,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Repeater',
+  module: 'cluster/models/failed-plans',
+  hash: $hashes['cluster/models/failed-plans.Repeater'],
+  config: settingsOfRepeater.fields,
+  phases: [],
+  state: rulesOfRepeater.state,
+  timers: [],
+  receives: [],
+  hears: [AbandonPlanShape, AnnounceShape],
+  sends: [],
+  emits: [PlanDelayedShape],
+  sites: sitesOfRepeater,
+  rules: rulesOfRepeater,
+  configure: (self, given) => configure(settingsOfRepeater, self, given),
+  initial: (context, kept) => firstState(rulesOfRepeater, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRepeater, context, state, input, watch),
+  quick: quickStep(rulesOfRepeater, copyOfRepeater),
 }

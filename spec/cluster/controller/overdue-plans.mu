@@ -90,7 +90,10 @@ part of Controller {
     abandonPlan("it has not ended in time")
   }
 
+  /// The runtime then repeats the step that wanted the plan. If that step ends the pause itself and plans again, it is undone again, so
+  /// the second pause must last for its whole time.
   routine abandonPlan(why: text) {
+    if armed(planPause) { abandonedFor := Some(HungPlan) }
     delayedPlan := NoDelayedPlan
     cancel planWait
     arm planPause

@@ -4,12 +4,12 @@ use policy/cib: Location, Ticket
 use policy/ocf: taskDemote, taskStop
 use policy/state: promoted, unknown
 use cluster/controller: Controller
-use cluster/controller/overdue-plans: PlanDelayed
+use cluster/controller/overdue-plans: AbandonPlan, AbandonReason, PlanDelayed
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: Cluster, Reconfigured, SubmitRequest, Synchronized
+use cluster/messages: Announce, Cluster, Reconfigured, SubmitRequest, Synchronized
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator
@@ -122,6 +122,41 @@ model PlanAbandonedOnOne of ClusterGuarantees {
   sometimes waits: 1.unableToPlan == { 2 }
   always eventually resumes: 1.idle and 2.idle
   expect holds, distinct 4_066
+}
+
+/// A runtime that repeats a step after an abandoned plan, and finds that this step has ended the pause and wants a plan again.
+machine Repeater {
+  state {
+    abandonments: int = 0
+    hasResumed: bool = false
+  }
+  on AbandonPlan {
+    abandonments := abandonments + 1
+    if abandonments == 1 { emit PlanDelayed(waited: 0s, vacating: true, afterHalt: false) }
+  }
+  on Announce(msg) {
+    if msg is CanPlan { hasResumed := true }
+  }
+}
+
+stack Repeating = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
+  Console, Repeater
+
+/// No step can end the second pause. Otherwise the runtime would repeat that step for ever.
+model PlanAbandonedTwice of ClusterGuarantees {
+  nodes members: 1 of Repeating {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: sized(1), survivesFailedPlans: true }
+  }
+  nodes room: 1 of Rooms
+  world {
+    operator PlanDelayed(waited in { 0s }, vacating in { true }, afterHalt in { false }) at { 1 } <= 1
+  }
+  monitors ActiveOnce
+  sometimes repeats: 1.abandonments == 2 and not 1.hasResumed
+  always pauseHolds: 1.abandonments == 2 and not 1.hasResumed implies 1.abandonedFor == Some(HungPlan)
+  always eventually resumes: 1.idle and not 1.planFailed
+  expect holds, distinct 27
 }
 
 /// A node stops its resource, and leaves cleanly.

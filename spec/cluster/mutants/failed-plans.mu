@@ -2,7 +2,7 @@
 
 use cluster/controller: Controller
 use cluster/models/failed-plans: DemotesWithoutPlan, LeaseEndsWithoutPlan, PassiveSiteWithoutPlan, PlanAbandonedOnOne,
-  PlanFails, PlanFailsOnOne, QuorumLostWithoutPlan, ShutdownWithoutPlan, StopFailsWithoutPlan
+  PlanAbandonedTwice, PlanFails, PlanFailsOnOne, QuorumLostWithoutPlan, ShutdownWithoutPlan, StopFailsWithoutPlan
 
 /// An error in the planner ends every daemon, as it did up to 0.5.0.
 mutant PlanErrorHalts of Controller on PlanFails {
@@ -32,6 +32,12 @@ mutant NeverRetriesPlan of Controller on PlanAbandonedOnOne {
 mutant HidesAbandonedPlan of Controller on PlanAbandonedOnOne {
   change `noteFailedPlan(why)` to ``
   caught by admitsPause
+}
+
+/// A step that ends the pause and then plans is abandoned and repeated without end.
+mutant RepeatsAbandonedStep of Controller on PlanAbandonedTwice {
+  change `if armed(planPause) { abandonedFor := Some(HungPlan) }` to ``
+  caught by pauseHolds
 }
 
 /// A partition without quorum keeps its resources.

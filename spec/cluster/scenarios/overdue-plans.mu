@@ -95,3 +95,20 @@ scenario "a plan that has hung is tried again only after a pause" on SiteControl
   settle for 2s
   expect not 1.planFailed and 1.PromptAgents.active == { "web" }
 }
+
+scenario "a confirmed grant does not end the pause after a second abandoned plan" on SiteController {
+  run Regular(firstRing, { 1 }) at 1
+  run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
+  run Synchronized(ticketed(sized(1), "stop"), {}) at 1
+  settle for 1s
+  run PlanDelayed(0s, vacating: false, afterHalt: false) at 1
+  run GrantInDoubt at 1
+  settle for 3100ms
+  run PlanDelayed(3s, vacating: false, afterHalt: false) at 1
+  run GrantInDoubt at 1
+  run TicketsChanged({ "shop": false }, timed: true) at 1
+  settle for 9s
+  expect emitted(AbandonPlan) == [AbandonPlan, AbandonPlan] and 1.planFailed
+  settle for 2s
+  expect not 1.planFailed and 1.PromptAgents.active == { "web" }
+}

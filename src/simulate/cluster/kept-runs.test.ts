@@ -129,6 +129,12 @@ test('a member that has abandoned a computation tells the next ring that it cann
   expect(log).toContain('a2: the plan has failed')
 })
 
+test('a step that ends the pause of the plans and then needs one is abandoned twice, and then taken', async () => {
+  const { violation, log } = await replay('step-ends-its-pause', 'drawn')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a2: the plan has failed: it takes too long.*a2: a plan has succeeded again/s)
+})
+
 test('a change that a disjoint quorum of a new nodelist has missed returns with the node that has stored it', async () => {
   const { violation, log } = await replay('removed-while-growing', 'shrunk')
   expect(violation).toBeUndefined()
