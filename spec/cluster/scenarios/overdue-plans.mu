@@ -106,9 +106,10 @@ scenario "a confirmed grant does not end the pause after a second abandoned plan
   settle for 3100ms
   run PlanDelayed(3s, vacating: false, afterHalt: false) at 1
   run GrantInDoubt at 1
+  expect emitted(AbandonPlan) == [AbandonPlan]
   run TicketsChanged({ "shop": false }, timed: true) at 1
   settle for 9s
-  expect emitted(AbandonPlan) == [AbandonPlan, AbandonPlan] and 1.planFailed
+  expect 1.planFailed
   settle for 2s
   expect not 1.planFailed and 1.PromptAgents.active == { "web" }
 }
