@@ -1,4 +1,4 @@
-import { readdirSync, writeFileSync } from 'node:fs'
+import { readdirSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { Daemon, daemonArgs } from '../../../src/launch/daemon.ts'
 import { until } from '../../../src/launch/until.ts'
@@ -78,10 +78,14 @@ export class Stage {
     return [...this.#daemons].flatMap(([id, daemon]) => (daemon.up() ? [id] : []))
   }
 
-  /** The segments of the daemons' stores, or the trace files of `muster run`. */
+  /**
+   * The segments of the daemons' stores, or the trace files of `muster run`. A fault of node 1 can end the run while another node is
+   * starting, so a file may still be empty.
+   */
   traces(): string[] {
     const files = readdirSync(this.folder).filter(name => name.endsWith('.jsonl'))
-    return [...segmentsBelow(this.folder), ...files.map(name => this.file(name))]
+    const all = [...segmentsBelow(this.folder), ...files.map(name => this.file(name))]
+    return all.filter(file => statSync(file, { throwIfNoEntry: false })?.size)
   }
 
   async stop(id: number): Promise<void> {
