@@ -4,7 +4,7 @@ use policy/cib: Location, Ticket
 use policy/ocf: taskDemote, taskStop
 use policy/state: promoted, unknown
 use cluster/controller: Controller
-use cluster/controller/overdue-plans: AbandonPlan, AbandonReason, PlanDelayed
+use cluster/controller/overdue-plans: AbandonPlan, PlanDelayed
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
