@@ -14,6 +14,11 @@ const resources = 300
 const nodes = [1, 2, 3]
 /** A daemon that fails this suite must not take the machine's memory. */
 const heapLimit = '--max-old-space-size=1024'
+/**
+ * No burst is aimed at these nodes, but they carry its multicasts. V8 shrinks the young generation of an idle process, and the ring's
+ * traffic restores its usual 32 MiB. That would count as growth if the first sample fell in between, so the flag limits the shrinking.
+ */
+const bystanders = { names: ['node2', 'node3'], flag: '--min-semi-space-size=16' }
 const timeoutMs = 90_000
 
 /** The peak usage of each daemon. */
@@ -104,7 +109,8 @@ export class TestCluster {
 
   #run(name: string, verb: 'node' | 'satellite', config: string, id: number, ...more: readonly string[]): void {
     const state = filesIn(this.#folder).state(name)
-    const command = [process.execPath, heapLimit, mainProgram, ...daemonArgs(verb, config, id, state), ...more]
+    const flags = bystanders.names.includes(name) ? [heapLimit, bystanders.flag] : [heapLimit]
+    const command = [process.execPath, ...flags, mainProgram, ...daemonArgs(verb, config, id, state), ...more]
     this.#daemons.set(name, new Daemon().run(inNamespace(this.#namespace, ...command), `${state}.log`))
   }
 
