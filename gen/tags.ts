@@ -62,7 +62,6 @@ export const tags = {
   IntermediateStop: 'Restarts',
   IsolateParent: 'Part',
   JoinSnapshot: 'Introduced',
-  LegacySync: 'Standing',
   LoadStopped: 'Unloaded',
   MaintenanceUpdate: 'Maintained',
   MinRunnable: 'Counts',

@@ -19,7 +19,6 @@ import {
   keepKeys,
   keysOf,
   mapValues,
-  meets,
   merge,
   only,
   pairs,
@@ -67,8 +66,6 @@ import {
 } from '../satellite/event-log.ts'
 import {
   type Handshake,
-  type LegacyEntry,
-  type LegacyReport,
   type Ownership,
   type ParentDeliver,
   ParentDeliverShape,
@@ -88,8 +85,6 @@ import {
   mostRecentParent,
   newEntry,
   parentOf,
-  supportsLastResort,
-  uncounted,
   unsynchronised,
 } from '../satellite/messages.ts'
 import { type ParentLoads, betterParent, chooseParent, unlimited, withFreeCapacity } from '../satellite/placement.ts'
@@ -111,8 +106,6 @@ import {
   type MessageId,
   MessageIdShape,
   type NumberedMessage,
-  type OlderParent,
-  OlderParentShape,
   type Orphaned,
   OrphanedShape,
   type OutboxReport,
@@ -228,7 +221,6 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `sessions`: this parent's connections to its satellites.
  * - `replay-buffer`: the log, and the forwarding of group traffic.
  * - `commands`: reloads and operator commands.
- * - `legacy`: coexistence with parents that use the earlier protocol.
  */
 
 const file = 'spec/satellite/parent.mu'
@@ -277,9 +269,6 @@ const SyncSummary$ = maker<ParentMessage>('kind', 'ring', 'round', 'stance')
 const SatelliteTable$ = maker<SatelliteTable>('known', 'prefers', 'drained')
 const TablePart$ = maker<ParentMessage>('kind', 'ring', 'round', 'part', 'complete')
 const Installed$ = maker<LogEvent>('kind', 'ring', 'members', 'directory')
-const LegacyReport$ = maker<LegacyReport>('quorate', 'at', 'heard', 'keeps', 'known')
-const LegacySync$ = maker<ParentMessage>('kind', 'ring', 'report')
-const OlderParent$ = maker<OlderParent>('kind', 'node')
 const JoinSnapshot$ = maker<LogEvent>('kind', 'satellite', 'ring', 'members', 'processes')
 const MessageId$ = maker<MessageId>('born', 'number')
 const Watermark$ = maker<Watermark>('kind', 'place')
@@ -361,8 +350,6 @@ export interface ParentState {
   /** reportedParents */ readonly offered: SortedMap<NodeId, number> | null
   /** The parents' reports in this round. */
   readonly reports: SortedMap<NodeId, SyncReport>
-  /** Members that use the earlier protocol between parents. */
-  /** legacyParents */ readonly older: SortedSet<NodeId>
   /** The latest sequence number at which this parent had the complete state of a quorate ring. */
   readonly at: SequenceNumber
   /** The members of that ring. */
@@ -392,8 +379,6 @@ export interface ParentState {
   readonly sessions: SortedMap<NodeId, Session>
   /** Those of them that are up to date, and receive each new log entry. */
   readonly open: SortedSet<NodeId>
-  /** The satellites in `sessions` that sent `OutboxReport`, and so understand `Relayed`. */
-  /** acceptsIds */ readonly stamping: SortedSet<NodeId>
   /**
    * Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
    * does not leave them without a parent.
@@ -480,7 +465,6 @@ function fresh({ config, self }: ParentGiven): ParentState {
     round: 0,
     offered: null,
     reports: emptyMap<NodeId, SyncReport>(),
-    older: emptySet<NodeId>(),
     at: SequenceNumber$({ ring: Ring$({ rep: self, seq: 0 }), index: 0, part: null }),
     membersAt: emptySet<NodeId>(),
     intact: false,
@@ -493,7 +477,6 @@ function fresh({ config, self }: ParentGiven): ParentState {
     unlisted: emptySet<NodeId>(),
     sessions: emptyMap<NodeId, Session>(),
     open: emptySet<NodeId>(),
-    stamping: emptySet<NodeId>(),
     parting: emptySet<NodeId>(),
     news: List.of<Entry>(),
     weight: 0,
@@ -538,7 +521,6 @@ function copy(state: ParentState): Open<ParentState> {
     round: state.round,
     offered: state.offered,
     reports: state.reports,
-    older: state.older,
     at: state.at,
     membersAt: state.membersAt,
     intact: state.intact,
@@ -551,7 +533,6 @@ function copy(state: ParentState): Open<ParentState> {
     unlisted: state.unlisted,
     sessions: state.sessions,
     open: state.open,
-    stamping: state.stamping,
     parting: state.parting,
     news: state.news,
     weight: state.weight,
@@ -683,7 +664,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
  */
 function onStalled(x: ParentWork): void {
   const { state } = x
-  state.pending = x.wrote(168, emptySet<NodeId>())
+  state.pending = x.wrote(163, emptySet<NodeId>())
   claimBatch(x)
 }
 
@@ -703,36 +684,36 @@ function onRetryTimer(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, 'spec/satellite/parent/ownership.mu:192:27') +
-        int(config.retries * (thorough ? 1 : size(state.capacity)), 'spec/satellite/parent/ownership.mu:192:47'),
-      'spec/satellite/parent/ownership.mu:192:27',
+      int(4 * state.found, 'spec/satellite/parent/ownership.mu:182:27') +
+        int(config.retries * (thorough ? 1 : size(state.capacity)), 'spec/satellite/parent/ownership.mu:182:47'),
+      'spec/satellite/parent/ownership.mu:182:27',
     ),
   )
-  state.found = x.wrote(169, 0)
-  if (!x.asked(170, size(absent) > 0)) return x.refuse(170) // no satellite is absent
+  state.found = x.wrote(164, 0)
+  if (!x.asked(165, size(absent) > 0)) return x.refuse(165) // no satellite is absent
   x.arm(retryTimer, 5000)
   // no parent has free capacity
-  if (!x.asked(171, size(withFreeCapacity(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(171)
+  if (!x.asked(166, size(withFreeCapacity(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(166)
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
   state.cursor = x.wrote(
-    172,
+    167,
     size(ahead) > most
       ? itemAt(
           ahead,
-          int(most - 1, 'spec/satellite/parent/ownership.mu:198:53'),
-          'spec/satellite/parent/ownership.mu:198:47',
+          int(most - 1, 'spec/satellite/parent/ownership.mu:188:53'),
+          'spec/satellite/parent/ownership.mu:188:47',
         )
       : null,
   )
-  if (x.asked(173, size(absent) > config.retries && state.cursor === null)) {
+  if (x.asked(168, size(absent) > config.retries && state.cursor === null)) {
     state.sweep = x.wrote(
-      174,
+      169,
       mod(
-        int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:199:69'),
+        int(state.sweep + 1, 'spec/satellite/parent/ownership.mu:189:69'),
         4,
-        'spec/satellite/parent/ownership.mu:199:68',
+        'spec/satellite/parent/ownership.mu:189:68',
       ),
     )
   }
@@ -748,26 +729,25 @@ function onRetryTimer(x: ParentWork): void {
  */
 function onTransitional(x: ParentWork, { members: survivors }: Transitional): void {
   const { state } = x
-  state.alike = x.wrote(175, size(state.alike) === 0 ? survivors : intersect(state.alike, survivors))
-  state.part = x.wrote(176, first(state.alike))
-  state.ending = x.wrote(177, true)
+  state.alike = x.wrote(170, size(state.alike) === 0 ? survivors : intersect(state.alike, survivors))
+  state.part = x.wrote(171, first(state.alike))
+  state.ending = x.wrote(172, true)
 }
 
 /** spec/satellite/parent/sync.mu */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
-  state.straggling = x.wrote(178, now)
+  state.straggling = x.wrote(173, now)
 }
 
 /** A new ring is installed, and the state exchange begins. (spec/satellite/parent/sync.mu) */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
-  state.ring = x.wrote(179, installed)
-  state.members = x.wrote(180, all)
-  state.index = x.wrote(181, unsynchronised)
-  state.ending = x.wrote(182, false)
-  state.listed = x.wrote(183, emptyMap<NodeId, SortedSet<GroupPid>>())
-  state.older = x.wrote(184, emptySet<NodeId>())
+  state.ring = x.wrote(174, installed)
+  state.members = x.wrote(175, all)
+  state.index = x.wrote(176, unsynchronised)
+  state.ending = x.wrote(177, false)
+  state.listed = x.wrote(178, emptyMap<NodeId, SortedSet<GroupPid>>())
   beginSync(x)
 }
 
@@ -777,8 +757,8 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
  */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(185, same(done2, state.ring))) return x.refuse(185) // the message belongs to an earlier ring
-  state.round = x.wrote(186, 0)
+  if (!x.asked(179, same(done2, state.ring))) return x.refuse(179) // the message belongs to an earlier ring
+  state.round = x.wrote(180, 0)
   sendReport(x)
 }
 
@@ -786,15 +766,15 @@ function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
 function onQuorumChanged(x: ParentWork, { quorate: now, quorum: needed, expected }: QuorumChanged): void {
   const { state } = x
   state.blockingVotes = x.wrote(
-    187,
+    181,
     Math.min(
       needed,
-      int(int(expected - needed, 'spec/satellite/parent/sync.mu:75:34') + 1, 'spec/satellite/parent/sync.mu:75:34'),
+      int(int(expected - needed, 'spec/satellite/parent/sync.mu:74:34') + 1, 'spec/satellite/parent/sync.mu:74:34'),
     ),
   )
-  if (!x.asked(188, now !== state.quorate)) return x.refuse(188) // the quorum state is unchanged
-  state.quorate = x.wrote(189, now)
-  if (x.asked(190, state.offered !== null)) {
+  if (!x.asked(182, now !== state.quorate)) return x.refuse(182) // the quorum state is unchanged
+  state.quorate = x.wrote(183, now)
+  if (x.asked(184, state.offered !== null)) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: ParentQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
@@ -809,7 +789,7 @@ function onGrace(x: ParentWork): void {
     reconcileProcesses(x, s, emptySet<GroupPid>())
   }
   state.known = x.wrote(
-    191,
+    185,
     mapValues(state.known, k => alter(k, { tried: emptySet<NodeId>(), own: emptySet<GroupPid>(), gone: true })),
   )
   recordGap(x)
@@ -818,42 +798,36 @@ function onGrace(x: ParentWork): void {
 /** Collects the reports and the table of the state exchange. */
 function onParentDeliverInWaiting(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { state } = x
-  if (!x.asked(192, !uneven(x))) return x.refuse(192) // the message belongs to an earlier ring
-  state.index = x.wrote(193, int(state.index + 1, '223:14'))
+  if (!x.asked(186, !uneven(x))) return x.refuse(186) // the message belongs to an earlier ring
+  state.index = x.wrote(187, int(state.index + 1, '218:14'))
   if (content.kind === 'Brings') {
     const { ring: theirs, round: since, stance: summary } = content
     // the report belongs to an earlier round, or is not needed
-    if (!x.asked(194, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(194)
-    if (x.asked(195, size(state.reports) === 0)) {
+    if (!x.asked(188, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(188)
+    if (x.asked(189, size(state.reports) === 0)) {
       state.awaited = x.wrote(
-        196,
+        190,
         size(summary.parents) === 0 ? state.members : intersect(state.members, summary.parents),
       )
     }
-    state.reports = x.wrote(197, put(state.reports, from2, summary))
+    state.reports = x.wrote(191, put(state.reports, from2, summary))
     compareReports(x)
   } else if (content.kind === 'Knows') {
     const { ring: theirs2, round: since2, part: some, complete } = content
     // the message belongs to an earlier round
     if (!x.asked(
-      198,
+      192,
       same(theirs2, state.ring) && since2 === state.round && state.source === from2,
-    )) return x.refuse(198)
+    )) return x.refuse(192)
     state.incoming = x.wrote(
-      199,
+      193,
       alter(some, {
         known: merge(state.incoming.known, some.known),
         prefers: merge(state.incoming.prefers, some.prefers),
       }),
     )
-    if (x.asked(200, complete)) {
-      finishSync(x, valueAt(state.reports, from2, '237:34'), state.incoming)
-    }
-  } else if (content.kind === 'Standing') {
-    const { ring: theirs3, report } = content
-    answerLegacyReport(x, theirs3, report, from2)
-    if (x.asked(201, state.source === null)) {
-      compareReports(x)
+    if (x.asked(194, complete)) {
+      finishSync(x, valueAt(state.reports, from2, '232:34'), state.incoming)
     }
   } else if (content.kind === 'HasQuorum') {
     const { quorate: now } = content
@@ -866,19 +840,16 @@ function onParentDeliverInWaiting(x: ParentWork, { word: content, from: from2 }:
 /** Without quorum, only the messages that can restart the state exchange are applied. */
 function onParentDeliverInIdle(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { state } = x
-  if (!x.asked(202, !uneven(x))) return x.refuse(202) // the message belongs to an earlier ring
-  state.index = x.wrote(203, int(state.index + 1, '253:14'))
+  if (!x.asked(195, !uneven(x))) return x.refuse(195) // the message belongs to an earlier ring
+  state.index = x.wrote(196, int(state.index + 1, '242:14'))
   if (content.kind === 'HasQuorum') {
     const { quorate: now } = content
     updateQuorum(x, from2, now)
-    if (x.asked(204, quorum(x))) {
+    if (x.asked(197, quorum(x))) {
       restartSync(x)
     }
   } else if (content.kind === 'Regroup') {
     restartSync(x)
-  } else if (content.kind === 'Standing') {
-    const { ring: theirs, report } = content
-    answerLegacyReport(x, theirs, report, from2)
   } else {
     x.ignore('without quorum nothing is decided')
   }
@@ -887,9 +858,9 @@ function onParentDeliverInIdle(x: ParentWork, { word: content, from: from2 }: Pa
 /** The replicated state machine: every parent applies each message at the same sequence number. */
 function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: ParentDeliver): void {
   const { self, state } = x
-  if (!x.asked(205, !uneven(x))) return x.refuse(205) // the message belongs to an earlier ring
-  state.index = x.wrote(206, int(state.index + 1, '269:14'))
-  state.at = x.wrote(207, here(x))
+  if (!x.asked(198, !uneven(x))) return x.refuse(198) // the message belongs to an earlier ring
+  state.index = x.wrote(199, int(state.index + 1, '257:14'))
+  state.at = x.wrote(200, here(x))
   matched: {
     if (content.kind === 'Says') {
       const { satellite: s, life: incarnation, saying: numbered } = content
@@ -905,24 +876,24 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Binds') {
       const { satellite: s3, bond: epoch, arrival: handshake } = content
-      if (x.asked(208, same(ownerOf(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond: epoch })))) {
+      if (x.asked(201, same(ownerOf(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond: epoch })))) {
         applyBind(x, s3, from2, epoch, handshake)
         break matched
       }
     }
     if (content.kind === 'Unbind') {
       const { satellite: s4, bond: epoch2 } = content
-      if (x.asked(209, isOwner(x, from2, s4, epoch2))) {
-        if (x.asked(210, ownerOf(x, s4).kind === 'Held')) {
+      if (x.asked(202, isOwner(x, from2, s4, epoch2))) {
+        if (x.asked(203, ownerOf(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
         state.known = x.wrote(
-          211,
+          204,
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '282:9'), {
-              tried: union(valueAt(state.known, s4, '282:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '270:9'), {
+              tried: union(valueAt(state.known, s4, '270:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -933,11 +904,11 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Parts') {
       const { satellite: s5, bond: epoch3 } = content
-      if (x.asked(212, isOwner(x, from2, s5, epoch3))) {
+      if (x.asked(205, isOwner(x, from2, s5, epoch3))) {
         unassign(x, s5)
         state.known = x.wrote(
-          213,
-          put(state.known, s5, alter(valueAt(state.known, s5, '288:21'), { tried: state.members, gone: true })),
+          206,
+          put(state.known, s5, alter(valueAt(state.known, s5, '276:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -946,7 +917,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     }
     if (content.kind === 'Overtakes') {
       const { satellite: s6, bond: epoch4, reached } = content
-      if (x.asked(214, isOwner(x, from2, s6, epoch4) && state.part === null)) {
+      if (x.asked(207, isOwner(x, from2, s6, epoch4) && state.part === null)) {
         raiseRingOffset(x, s6, reached)
         break matched
       }
@@ -963,7 +934,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       for (const [s8, parents] of pairs(theirs)) {
         addSatellite(x, s8, parents)
       }
-      if (x.asked(215, from2 === self)) {
+      if (x.asked(208, from2 === self)) {
         correctAnnouncement(x, setOf<NodeId>(theirs.keys.filter(s9 => get(state.configured, s9) === null)))
       }
       break matched
@@ -973,7 +944,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       for (const s10 of satellites3.items) {
         removeSatellite(x, s10)
       }
-      if (x.asked(216, from2 === self)) {
+      if (x.asked(209, from2 === self)) {
         correctAnnouncement(x, only(satellites3, s11 => get(state.configured, s11) !== null))
       }
       break matched
@@ -986,7 +957,7 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
     if (content.kind === 'HasQuorum') {
       const { quorate: now } = content
       updateQuorum(x, from2, now)
-      if (x.asked(217, !quorum(x))) {
+      if (x.asked(210, !quorum(x))) {
         enterIdle(x)
       }
       break matched
@@ -995,17 +966,12 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
       restartSync(x)
       break matched
     }
-    if (content.kind === 'Standing') {
-      const { ring: theirs2, report } = content
-      answerLegacyReport(x, theirs2, report, from2)
-      break matched
-    }
     {
       x.ignore('the message belongs to an earlier round or an earlier session')
       break matched
     }
   }
-  if (x.asked(218, state.intact && !same(content, RestartSync$({ kind: 'Regroup' })))) {
+  if (x.asked(211, state.intact && !same(content, RestartSync$({ kind: 'Regroup' })))) {
     claimBatch(x)
   }
 }
@@ -1017,15 +983,15 @@ function onParentDeliverInActing(x: ParentWork, { word: content, from: from2 }: 
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(219, has(state.members, from2))) return x.refuse(219)
+  if (!x.asked(212, has(state.members, from2))) return x.refuse(212)
   trackProcesses(x, payload, from2)
-  if (!x.asked(220, isRelayed(payload))) return x.refuse(220) // the payload is not relayed to satellites
-  if (x.asked(221, uneven(x))) {
+  if (!x.asked(213, isRelayed(payload))) return x.refuse(213) // the payload is not relayed to satellites
+  if (x.asked(214, uneven(x))) {
     skipPartialDelivery(x, payload, from2)
     return
   }
-  state.index = x.wrote(222, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:70:14'))
-  if (!x.asked(223, reachesSatellite(x, payload, from2))) return x.refuse(223) // no satellite is a recipient
+  state.index = x.wrote(215, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:69:14'))
+  if (!x.asked(216, reachesSatellite(x, payload, from2))) return x.refuse(216) // no satellite is a recipient
   appendEntry(
     x,
     Entry$({
@@ -1046,12 +1012,12 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(224, has(state.members, from2))) return x.refuse(224)
+  if (!x.asked(217, has(state.members, from2))) return x.refuse(217)
   trackProcesses(x, payload, from2)
-  if (!x.asked(225, isRelayed(payload))) return x.refuse(225) // the payload is not relayed to satellites
+  if (!x.asked(218, isRelayed(payload))) return x.refuse(218) // the payload is not relayed to satellites
   const recipients = audience(x, payload, from2)
-  if (!x.asked(226, !subset(recipients, state.members))) return x.refuse(226) // no satellite is a recipient
-  if (x.asked(227, uneven(x))) {
+  if (!x.asked(219, !subset(recipients, state.members))) return x.refuse(219) // no satellite is a recipient
+  if (x.asked(220, uneven(x))) {
     skipPartialDelivery(x, payload, from2)
   } else {
     logAndForward(
@@ -1066,13 +1032,13 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
-  if (!x.asked(228, has(state.members, from2))) return x.refuse(228)
+  if (!x.asked(221, has(state.members, from2))) return x.refuse(221)
   trackProcesses(x, payload, from2)
-  if (!x.asked(229, isRelayed(payload))) return x.refuse(229) // the payload is not relayed to satellites
-  if (x.asked(230, !uneven(x))) {
-    state.index = x.wrote(231, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:98:32'))
+  if (!x.asked(222, isRelayed(payload))) return x.refuse(222) // the payload is not relayed to satellites
+  if (x.asked(223, !uneven(x))) {
+    state.index = x.wrote(224, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:97:32'))
   }
-  if (!x.asked(232, reachesSatellite(x, payload, from2))) return x.refuse(232) // no satellite is a recipient
+  if (!x.asked(225, reachesSatellite(x, payload, from2))) return x.refuse(225) // no satellite is a recipient
   recordGap(x)
 }
 
@@ -1082,9 +1048,9 @@ function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(233, service === 2)) return x.refuse(233) // another service is synchronising
+  if (!x.asked(226, service === 2)) return x.refuse(226) // another service is synchronising
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(234, size(k.own) !== 0)) {
+    if (x.asked(227, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
@@ -1096,10 +1062,10 @@ function onTurn(x: ParentWork, { service }: Turn): void {
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(235, service === 2)) return x.refuse(235) // another service has synchronised
+  if (!x.asked(228, service === 2)) return x.refuse(228) // another service has synchronised
   const ringNodes = union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed))
   for (const n of ringNodes.items) {
-    state.directory = x.wrote(236, withProcesses(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(229, withProcesses(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
@@ -1118,7 +1084,7 @@ function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: Satellites
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   updateConfigured(x, satellites)
-  if (x.asked(237, !same(state.offered, config.parents))) {
+  if (x.asked(230, !same(state.offered, config.parents))) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RestartSync$({ kind: 'Regroup' }) }))
   }
 }
@@ -1126,7 +1092,7 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
 /** spec/satellite/parent/commands.mu */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering: command }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(238, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(231, union(state.requests, setOf<number>([request])))
   x.emit(ParentMulticast$({ kind: 'Tell', word: ParentCommand$({ kind: 'Steers', request, steering: command }) }))
 }
 
@@ -1154,16 +1120,15 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
 function onOutboxReport(x: ParentWork, { debt: outbox }: OutboxReport, peer: NodeId): void {
   const { state } = x
   // no handshake with the satellite is in progress
-  if (!x.asked(239, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(239)
+  if (!x.asked(232, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(232)
   state.sessions = x.wrote(
-    240,
+    233,
     put(
       state.sessions,
       peer,
       alter(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:12:5'), { debt: outbox }),
     ),
   )
-  state.stamping = x.wrote(241, union(state.stamping, setOf<NodeId>([peer])))
 }
 
 /**
@@ -1175,21 +1140,21 @@ function onOutboxReport(x: ParentWork, { debt: outbox }: OutboxReport, peer: Nod
 function onSentEarlier(x: ParentWork, { upTo }: SentEarlier, peer: NodeId): void {
   const { state } = x
   // no handshake with the satellite is in progress
-  if (!x.asked(242, get(state.sessions, peer) !== null)) return x.refuse(242)
+  if (!x.asked(234, get(state.sessions, peer) !== null)) return x.refuse(234)
   const session = get(state.sessions, peer)
   if (session !== null) {
-    if (!x.asked(243, session.debt !== null)) return x.refuse(243) // no handshake with the satellite is in progress
+    if (!x.asked(235, session.debt !== null)) return x.refuse(235) // no handshake with the satellite is in progress
     const outbox = session.debt
     if (outbox !== null) {
       const k = get(state.known, peer) ?? newEntry()
       // the table counts the satellite's messages
-      if (!x.asked(244, !same(k.born, outbox.born) || outbox.settled > k.told)) return x.refuse(244)
+      if (!x.asked(236, !same(k.born, outbox.born) || outbox.settled > k.told)) return x.refuse(236)
       state.sessions = x.wrote(
-        245,
+        237,
         put(
           state.sessions,
           peer,
-          alter(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:25:5'), {
+          alter(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:24:5'), {
             debt: alter(outbox, { settled: upTo }),
           }),
         ),
@@ -1209,32 +1174,36 @@ function onWelcome(
 ): void {
   const { state } = x
   // the message belongs to an earlier session
-  if (!x.asked(246, get(state.sessions, peer) !== null)) return x.refuse(246)
+  if (!x.asked(238, get(state.sessions, peer) !== null)) return x.refuse(238)
   const session = get(state.sessions, peer)
   if (session !== null) {
-    if (!x.asked(247, same(session.bond, epoch))) return x.refuse(247) // the message belongs to an earlier session
-    state.sessions = x.wrote(
-      248,
-      put(state.sessions, peer, alter(session, { life: incarnation, last: last2, debt: null })),
-    )
-    const handshake = Handshake$({ life: incarnation, own: processes, resumes: last2 !== null, debt: session.debt })
-    x.emit(ParentMulticast$({
-      kind: 'Tell',
-      word: Bind$({ kind: 'Binds', satellite: peer, bond: epoch, arrival: handshake }),
-    }))
+    if (!x.asked(239, same(session.bond, epoch))) return x.refuse(239) // the message belongs to an earlier session
+    if (!x.asked(240, session.debt !== null)) return x.refuse(240) // the satellite has not reported its outbox
+    const outbox = session.debt
+    if (outbox !== null) {
+      state.sessions = x.wrote(
+        241,
+        put(state.sessions, peer, alter(session, { life: incarnation, last: last2, debt: null })),
+      )
+      const handshake = Handshake$({ life: incarnation, own: processes, resumes: last2 !== null, debt: outbox })
+      x.emit(ParentMulticast$({
+        kind: 'Tell',
+        word: Bind$({ kind: 'Binds', satellite: peer, bond: epoch, arrival: handshake }),
+      }))
+    } else {}
   } else {}
 }
 
 /** spec/satellite/parent/sessions.mu */
 function onUpstream(x: ParentWork, { saying: numbered }: Upstream, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(249, isRelayed(numbered.payload))) return x.refuse(249) // satellites may not send this payload
+  if (!x.asked(242, isRelayed(numbered.payload))) return x.refuse(242) // satellites may not send this payload
   // the satellite has no session, or has not reported its incarnation
-  if (!x.asked(250, get(state.sessions, peer) !== null)) return x.refuse(250)
+  if (!x.asked(243, get(state.sessions, peer) !== null)) return x.refuse(243)
   const session = get(state.sessions, peer)
   if (session !== null) {
     // the satellite has no session, or has not reported its incarnation
-    if (!x.asked(251, session.life > 0)) return x.refuse(251)
+    if (!x.asked(244, session.life > 0)) return x.refuse(244)
     x.emit(ParentMulticast$({
       kind: 'Tell',
       word: SatelliteMulticast$({ kind: 'Says', satellite: peer, life: session.life, saying: numbered }),
@@ -1261,10 +1230,10 @@ function onSessionRefused(x: ParentWork, { bond: epoch }: SessionRefused, peer: 
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
-    252,
+    245,
     get(state.sessions, peer) === null ||
-      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:57:41').bond, epoch),
-  )) return x.refuse(252)
+      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:52:41').bond, epoch),
+  )) return x.refuse(245)
   x.send(Release$({ kind: 'Release' }), peer)
   reportSessionLost(x, peer)
 }
@@ -1279,10 +1248,10 @@ function onStaleEpoch(x: ParentWork, { bond: epoch, reached }: StaleEpoch, peer:
   const { state } = x
   // the message belongs to an earlier session
   if (!x.asked(
-    253,
+    246,
     get(state.sessions, peer) !== null &&
-      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:65:45').bond, epoch),
-  )) return x.refuse(253)
+      same(valueAt(state.sessions, peer, 'spec/satellite/parent/sessions.mu:60:45').bond, epoch),
+  )) return x.refuse(246)
   x.emit(ParentMulticast$({
     kind: 'Tell',
     word: EpochRejected$({ kind: 'Overtakes', satellite: peer, bond: epoch, reached }),
@@ -1292,7 +1261,7 @@ function onStaleEpoch(x: ParentWork, { bond: epoch, reached }: StaleEpoch, peer:
 /** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent/ownership.mu) */
 function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
   const { self, state } = x
-  const previous = parentOf(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:36:17').whose)
+  const previous = parentOf(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:33:17').whose)
   if (previous !== null) {
     state.load = x.wrote(
       0,
@@ -1300,8 +1269,8 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
         state.load,
         previous,
         int(
-          valueAt(state.load, previous, 'spec/satellite/parent/ownership.mu:36:79') - 1,
-          'spec/satellite/parent/ownership.mu:36:79',
+          valueAt(state.load, previous, 'spec/satellite/parent/ownership.mu:33:79') - 1,
+          'spec/satellite/parent/ownership.mu:33:79',
         ),
       ),
     )
@@ -1314,8 +1283,8 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
         state.load,
         next,
         int(
-          valueAt(state.load, next, 'spec/satellite/parent/ownership.mu:37:52') + 1,
-          'spec/satellite/parent/ownership.mu:37:52',
+          valueAt(state.load, next, 'spec/satellite/parent/ownership.mu:34:52') + 1,
+          'spec/satellite/parent/ownership.mu:34:52',
         ),
       ),
     )
@@ -1325,7 +1294,7 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:38:5'), { whose: now }),
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:35:5'), { whose: now }),
     ),
   )
   if (x.asked(3, same(now, AssignedTo$({ kind: 'Due', parent: self })))) {
@@ -1339,7 +1308,7 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Ownership): void {
  */
 function assign(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  assignPreferring(x, satellite, valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:43:65'))
+  assignPreferring(x, satellite, valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:40:65'))
 }
 
 /** spec/satellite/parent/ownership.mu */
@@ -1352,13 +1321,13 @@ function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<Node
   }
   const parent = nextParent(
     x,
-    valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:51:22').tried,
+    valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:48:22').tried,
     preferred,
   )
   if (parent !== null) {
     setOwner(x, satellite, AssignedTo$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(6, !valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:54:16').gone)) {
+    if (x.asked(6, !valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:51:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     leaveAllGroups(x, satellite)
@@ -1367,7 +1336,7 @@ function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<Node
       put(
         state.known,
         satellite,
-        alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:56:9'), { gone: true }),
+        alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:53:9'), { gone: true }),
       ),
     )
     retryLater(x)
@@ -1382,7 +1351,7 @@ function claimBatch(x: ParentWork): void {
   const { config, self, state } = x
   if (!x.asked(8, size(state.queue) > 0)) return // no satellite is waiting to be claimed
   if (x.asked(9, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), 'spec/satellite/parent/ownership.mu:66:18')
+    const most = int(config.window - size(state.pending), 'spec/satellite/parent/ownership.mu:63:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(ownerOf(x, s), AssignedTo$({ kind: 'Due', parent: self }))),
     )
@@ -1409,7 +1378,7 @@ function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:88:5'), {
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:85:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1439,8 +1408,8 @@ function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: SequenceNumb
     state.lead = x.wrote(
       20,
       int(
-        int(reached.ring.seq + 1, 'spec/satellite/parent/ownership.mu:103:54') - state.ring.seq,
-        'spec/satellite/parent/ownership.mu:103:54',
+        int(reached.ring.seq + 1, 'spec/satellite/parent/ownership.mu:100:54') - state.ring.seq,
+        'spec/satellite/parent/ownership.mu:100:54',
       ),
     )
   }
@@ -1479,21 +1448,14 @@ function applyBind(
   handshake: Handshake,
 ): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:120:17')
-  let firstEpoch: SequenceNumber | null = null as SequenceNumber | null
-  let acknowledged: number = handshake.resumes ? uncounted : 0
-  let changes: List<NumberedMessage> = List.of<NumberedMessage>()
-  const outbox = handshake.debt
-  if (outbox !== null) {
-    firstEpoch = outbox.born
-    acknowledged = outbox.settled
-    changes = outbox.changes
-  } else {}
+  const prior = valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:117:17')
+  const firstEpoch = handshake.debt.born
+  const acknowledged = handshake.debt.settled
   const restarted = handshake.life !== prior.life || !same(firstEpoch, prior.born)
   const aheadOfTable = handshake.resumes && (restarted || acknowledged > prior.told)
   const deliveredUpTo: number = restarted || aheadOfTable ? acknowledged : prior.told
   let processes: SortedSet<GroupPid> = handshake.own
-  for (const change of changes.items) {
+  for (const change of handshake.debt.changes.items) {
     if (x.asked(26, change.number <= deliveredUpTo)) {
       processes = withJoinOrLeave(processes, change.payload)
     }
@@ -1514,7 +1476,7 @@ function applyBind(
         tried: emptySet<NodeId>(),
         life: handshake.life,
         told: deliveredUpTo,
-        own: valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:147:18').own,
+        own: valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:137:18').own,
         gone: false,
         born: firstEpoch,
       }),
@@ -1524,18 +1486,13 @@ function applyBind(
   finishClaim(x, satellite)
   const missed = aheadOfTable || prior.gone && size(union(processes, handshake.own)) !== 0
   if (x.asked(29, parent === self && get(state.sessions, satellite) !== null)) {
-    resume(
-      x,
-      satellite,
-      missed,
-      firstEpoch === null ? 0 : int(deliveredUpTo - acknowledged, 'spec/satellite/parent/ownership.mu:156:67'),
-    )
+    resume(x, satellite, missed, int(deliveredUpTo - acknowledged, 'spec/satellite/parent/ownership.mu:146:33'))
   }
-  if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:158:31'))) {
+  if (x.asked(30, prior.gone && self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:148:31'))) {
     if (x.asked(31, state.found === 0)) {
       x.arm(retryTimer, 250)
     }
-    state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:160:24'))
+    state.found = x.wrote(32, int(state.found + 1, 'spec/satellite/parent/ownership.mu:150:24'))
   }
   if (x.asked(33, has(state.drained, parent))) {
     rebalanceAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
@@ -1545,7 +1502,7 @@ function applyBind(
 /** Makes all processes of a satellite leave their groups. (spec/satellite/parent/ownership.mu) */
 function leaveAllGroups(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:169:14').own.items) {
+  for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:159:14').own.items) {
     deliverFromSatellite(
       x,
       satellite,
@@ -1574,7 +1531,7 @@ function retryLater(x: ParentWork): void {
   const { self, state } = x
   if (x.asked(
     35,
-    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:184:16') && !has(state.armed, retryTimer),
+    self === min(keysOf(state.reports), 'spec/satellite/parent/ownership.mu:174:16') && !has(state.armed, retryTimer),
   )) {
     x.arm(retryTimer, 5000)
   }
@@ -1594,14 +1551,14 @@ function retrySatellite(x: ParentWork, satellite: NodeId, thorough: boolean): vo
   const best = nextParent(
     x,
     emptySet<NodeId>(),
-    valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:209:31'),
+    valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:199:31'),
   )
   state.known = x.wrote(
     37,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:210:5'), {
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:200:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -1626,10 +1583,7 @@ function beginSync(x: ParentWork): void {
   abandonRequests(x)
 }
 
-/**
- * Multicasts the summary of this parent's state. For its own id in `openSessions`, see `supportsLastResort`.
- * (spec/satellite/parent/sync.mu)
- */
+/** Multicasts the summary of this parent's state. (spec/satellite/parent/sync.mu) */
 function sendReport(x: ParentWork): void {
   const { config, self, state } = x
   state.offered = x.wrote(46, config.parents)
@@ -1657,21 +1611,18 @@ function sendReport(x: ParentWork): void {
 function compareReports(x: ParentWork): void {
   const { self, state } = x
   // some reports are still missing
-  if (!x.asked(
-    47,
-    size(state.reports) !== 0 && subset(without(state.awaited, state.older), keysOf(state.reports)),
-  )) return
+  if (!x.asked(47, size(state.reports) !== 0 && subset(state.awaited, keysOf(state.reports)))) return
   const best = mostRecentParent(state.reports)
   if (x.asked(
     48,
-    subset(without(state.members, state.older), keysOf(state.reports)) &&
+    subset(state.members, keysOf(state.reports)) &&
       state.reports.values.every(
-        one => one.intact && same(one.at, valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:87:62').at)
+        one => one.intact && same(one.at, valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:85:92').at)
       ),
   )) {
     finishSync(
       x,
-      valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:88:18'),
+      valueAt(state.reports, best, 'spec/satellite/parent/sync.mu:86:18'),
       SatelliteTable$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
@@ -1681,8 +1632,8 @@ function compareReports(x: ParentWork): void {
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = SatelliteTable$({
-        known: keepKeys(table, itemAt(parts, i, 'spec/satellite/parent/sync.mu:97:50')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, 'spec/satellite/parent/sync.mu:97:79')),
+        known: keepKeys(table, itemAt(parts, i, 'spec/satellite/parent/sync.mu:95:50')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, 'spec/satellite/parent/sync.mu:95:79')),
         drained: state.drained,
       })
       x.emit(ParentMulticast$({
@@ -1692,7 +1643,7 @@ function compareReports(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, 'spec/satellite/parent/sync.mu:98:82') === size(parts),
+          complete: int(i + 1, 'spec/satellite/parent/sync.mu:96:82') === size(parts),
         }),
       }))
     }
@@ -1717,12 +1668,12 @@ function finishSync(x: ParentWork, best: SyncReport, all: SatelliteTable): void 
       57,
       max(
         union(setOf<number>(state.reports.values.map(summary => summary.lead)), setOf<number>([state.lead])),
-        'spec/satellite/parent/sync.mu:122:21',
+        'spec/satellite/parent/sync.mu:120:21',
       ),
     )
   }
   const forgets = pairs(keepKeys(state.known, keysOf(all.known))).some(
-    ([s, k]) => k.born !== null && valueAt(all.known, s, 'spec/satellite/parent/sync.mu:125:84').born === null
+    ([s, k]) => k.born !== null && valueAt(all.known, s, 'spec/satellite/parent/sync.mu:123:84').born === null
   )
   if (x.asked(
     58,
@@ -1768,7 +1719,7 @@ function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/satellite/parent/sync.mu:170:5'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/satellite/parent/sync.mu:168:5'), { quorate: now }),
     ),
   )
 }
@@ -1827,8 +1778,8 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
           state.load,
           parent,
           int(
-            valueAt(state.load, parent, 'spec/satellite/parent/sync.mu:198:25') + 1,
-            'spec/satellite/parent/sync.mu:198:25',
+            valueAt(state.load, parent, 'spec/satellite/parent/sync.mu:196:25') + 1,
+            'spec/satellite/parent/sync.mu:196:25',
           ),
         ),
       )
@@ -1844,12 +1795,12 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, SatelliteEntry>):
         const { parent: parent2 } = it2
         if (x.asked(
           78,
-          size(valueAt(state.known, s5, 'spec/satellite/parent/sync.mu:205:44').tried) === 0 && !has(state.members, s5),
+          size(valueAt(state.known, s5, 'spec/satellite/parent/sync.mu:203:44').tried) === 0 && !has(state.members, s5),
         )) {
           assignPreferring(
             x,
             s5,
-            concat(valueAt(state.prefers, s5, 'spec/satellite/parent/sync.mu:206:29'), List.of<NodeId>(parent2)),
+            concat(valueAt(state.prefers, s5, 'spec/satellite/parent/sync.mu:204:29'), List.of<NodeId>(parent2)),
           )
           break matched
         }
@@ -1936,53 +1887,21 @@ function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<Gro
 }
 
 /**
- * Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
- * that the old parent releases its satellites and claims none. (spec/satellite/parent/legacy.mu)
- */
-function answerLegacyReport(x: ParentWork, theirs: Ring, report: LegacyReport, from2: NodeId): void {
-  const { state } = x
-  // the report belongs to an earlier ring, or is another parent's answer
-  if (!x.asked(88, same(theirs, state.ring) && report.at.index >= 0)) return
-  if (x.asked(89, size(state.older) === 0)) {
-    const never2 = alter(report.at, { ring: alter(report.at.ring, { seq: -1 }), index: -1 })
-    x.emit(ParentMulticast$({
-      kind: 'Tell',
-      word: LegacySync$({
-        kind: 'Standing',
-        ring: state.ring,
-        report: LegacyReport$({
-          quorate: false,
-          at: never2,
-          heard: never2,
-          keeps: emptySet<NodeId>(),
-          known: emptyMap<NodeId, LegacyEntry>(),
-        }),
-      }),
-    }))
-  }
-  state.older = x.wrote(90, union(state.older, setOf<NodeId>([from2])))
-  x.emit(OlderParent$({ kind: 'OlderParent', node: from2 }))
-}
-
-/**
  * Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
  * (spec/satellite/parent/replay-buffer.mu)
  */
 function applySatelliteMessage(x: ParentWork, satellite: NodeId, incarnation: number, numbered: NumberedMessage): void {
   const { state } = x
   const k = get(state.known, satellite) ?? newEntry()
-  if (!x.asked(91, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
+  if (!x.asked(88, k.life === incarnation && !k.gone)) return // the sender is another incarnation, or is gone
   // the message is not the next in sequence
-  if (!x.asked(
-    92,
-    numbered.number === int(k.told + 1, 'spec/satellite/parent/replay-buffer.mu:18:29') || k.told === uncounted,
-  )) return
+  if (!x.asked(89, numbered.number === int(k.told + 1, 'spec/satellite/parent/replay-buffer.mu:18:29'))) return
   state.known = x.wrote(
-    93,
+    90,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:20:5'), { told: numbered.number }),
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:19:5'), { told: numbered.number }),
     ),
   )
   deliverFromSatellite(x, satellite, numbered.payload, numbered.number)
@@ -1995,9 +1914,9 @@ function applySatelliteMessage(x: ParentWork, satellite: NodeId, incarnation: nu
  */
 function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:27:15').own
+  const was = valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:26:15').own
   const processes = withJoinOrLeave(was, payload)
-  if (x.asked(94, isJoinOrLeave(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
+  if (x.asked(91, isJoinOrLeave(payload) && !subset(groupsOf(processes), groupsOf(was)))) {
     logAndForward(
       x,
       JoinSnapshot$({
@@ -2011,16 +1930,16 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
     )
   }
   state.known = x.wrote(
-    95,
+    92,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:35:5'), { own: processes }),
+      alter(valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:34:5'), { own: processes }),
     ),
   )
-  state.directory = x.wrote(96, withProcesses(state.directory, satellite, processes))
+  state.directory = x.wrote(93, withProcesses(state.directory, satellite, processes))
   const senderEpoch = number2 > 0
-    ? valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:37:42').born
+    ? valueAt(state.known, satellite, 'spec/satellite/parent/replay-buffer.mu:36:42').born
     : null
   logAndForward(
     x,
@@ -2036,11 +1955,11 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
   )
   if (senderEpoch !== null) {
     const messageId = MessageId$({ born: senderEpoch, number: number2 })
-    if (x.asked(97, isDuplicate(get(state.delivered, satellite), messageId, payload))) {
+    if (x.asked(94, isDuplicate(get(state.delivered, satellite), messageId, payload))) {
       rejoinLocally(x, satellite, processes)
       return
     }
-    state.delivered = x.wrote(98, put(state.delivered, satellite, laterId(get(state.delivered, satellite), messageId)))
+    state.delivered = x.wrote(95, put(state.delivered, satellite, laterId(get(state.delivered, satellite), messageId)))
   } else {}
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
@@ -2052,13 +1971,13 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
  */
 function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
-  if (!x.asked(99, reachesSatellite(x, payload, from2))) return // no satellite is a recipient
+  if (!x.asked(96, reachesSatellite(x, payload, from2))) return // no satellite is a recipient
   clearLog(x)
   state.dropped = x.wrote(
-    100,
-    alter(here(x), { index: int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:109:37') }),
+    97,
+    alter(here(x), { index: int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:108:37') }),
   )
-  if (x.asked(101, state.phase === 'Acting')) {
+  if (x.asked(98, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
     }
@@ -2072,7 +1991,7 @@ function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): vo
 function recordGap(x: ParentWork): void {
   const { state } = x
   clearLog(x)
-  state.lapsed = x.wrote(102, here(x))
+  state.lapsed = x.wrote(99, here(x))
 }
 
 /** Tracks the group membership of a ring member's processes. (spec/satellite/parent/replay-buffer.mu) */
@@ -2080,11 +1999,11 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    state.listed = x.wrote(103, put(state.listed, from2, theirs))
+    state.listed = x.wrote(100, put(state.listed, from2, theirs))
   } else {
-    if (x.asked(104, isJoinOrLeave(payload))) {
+    if (x.asked(101, isJoinOrLeave(payload))) {
       state.directory = x.wrote(
-        105,
+        102,
         withProcesses(state.directory, from2, withJoinOrLeave(processesOf(state.directory, from2), payload)),
       )
     }
@@ -2097,34 +2016,34 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
  */
 function logAndForward(x: ParentWork, event: LogEvent, satellites: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(106, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:159:14'))
-  state.at = x.wrote(107, here(x))
+  state.index = x.wrote(103, int(state.index + 1, 'spec/satellite/parent/replay-buffer.mu:158:14'))
+  state.at = x.wrote(104, here(x))
   const entry = Entry$({ place: state.at, news: event })
   appendEntry(x, entry)
   forwardEntry(x, entry, satellites)
   // no watermark is due yet
   if (!x.asked(
-    108,
+    105,
     state.unmarked >= config.mark ||
-      int(4 * state.unmarkedWeight, 'spec/satellite/parent/replay-buffer.mu:164:37') >= config.weight,
+      int(4 * state.unmarkedWeight, 'spec/satellite/parent/replay-buffer.mu:163:37') >= config.weight,
   )) return
   x.send(Watermark$({ kind: 'Mark', place: state.at }), satellites)
-  state.unmarked = x.wrote(109, 0)
-  state.unmarkedWeight = x.wrote(110, 0)
+  state.unmarked = x.wrote(106, 0)
+  state.unmarkedWeight = x.wrote(107, 0)
 }
 
 /** Appends an entry to the log. (spec/satellite/parent/replay-buffer.mu) */
 function appendEntry(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
-  state.news = x.wrote(111, append(state.news, entry))
-  state.weight = x.wrote(112, int(state.weight + bytes, 'spec/satellite/parent/replay-buffer.mu:174:15'))
-  state.unmarked = x.wrote(113, int(state.unmarked + 1, 'spec/satellite/parent/replay-buffer.mu:175:17'))
+  state.news = x.wrote(108, append(state.news, entry))
+  state.weight = x.wrote(109, int(state.weight + bytes, 'spec/satellite/parent/replay-buffer.mu:173:15'))
+  state.unmarked = x.wrote(110, int(state.unmarked + 1, 'spec/satellite/parent/replay-buffer.mu:174:17'))
   state.unmarkedWeight = x.wrote(
-    114,
-    int(state.unmarkedWeight + bytes, 'spec/satellite/parent/replay-buffer.mu:176:23'),
+    111,
+    int(state.unmarkedWeight + bytes, 'spec/satellite/parent/replay-buffer.mu:175:23'),
   )
-  if (x.asked(115, size(state.news) > config.history || state.weight > config.weight)) {
+  if (x.asked(112, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
 }
@@ -2136,81 +2055,70 @@ function appendEntry(x: ParentWork, entry: Entry): void {
 function trim(x: ParentWork): void {
   const { config, state } = x
   const most = int(
-    config.history - div(config.history, 16, 'spec/satellite/parent/replay-buffer.mu:182:33'),
-    'spec/satellite/parent/replay-buffer.mu:182:16',
+    config.history - div(config.history, 16, 'spec/satellite/parent/replay-buffer.mu:181:33'),
+    'spec/satellite/parent/replay-buffer.mu:181:16',
   )
   const heaviest = int(
-    config.weight - div(config.weight, 16, 'spec/satellite/parent/replay-buffer.mu:183:36'),
-    'spec/satellite/parent/replay-buffer.mu:183:20',
+    config.weight - div(config.weight, 16, 'spec/satellite/parent/replay-buffer.mu:182:36'),
+    'spec/satellite/parent/replay-buffer.mu:182:20',
   )
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
-    116,
-    int(old + 1, 'spec/satellite/parent/replay-buffer.mu:186:11') < size(state.news) &&
-      (int(size(state.news) - old, 'spec/satellite/parent/replay-buffer.mu:186:45') > most || rest > heaviest),
+    113,
+    int(old + 1, 'spec/satellite/parent/replay-buffer.mu:185:11') < size(state.news) &&
+      (int(size(state.news) - old, 'spec/satellite/parent/replay-buffer.mu:185:45') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, 'spec/satellite/parent/replay-buffer.mu:186:5')
+    round(turn, 100000, 'spec/satellite/parent/replay-buffer.mu:185:5')
     rest = int(
-      rest - weightOf(itemAt(state.news, old, 'spec/satellite/parent/replay-buffer.mu:187:31').news),
-      'spec/satellite/parent/replay-buffer.mu:187:15',
+      rest - weightOf(itemAt(state.news, old, 'spec/satellite/parent/replay-buffer.mu:186:31').news),
+      'spec/satellite/parent/replay-buffer.mu:186:15',
     )
-    old = int(old + 1, 'spec/satellite/parent/replay-buffer.mu:188:14')
+    old = int(old + 1, 'spec/satellite/parent/replay-buffer.mu:187:14')
   }
-  if (!x.asked(117, old > 0)) return // the newest entry is never dropped
-  state.weight = x.wrote(118, rest)
+  if (!x.asked(114, old > 0)) return // the newest entry is never dropped
+  state.weight = x.wrote(115, rest)
   state.dropped = x.wrote(
-    119,
+    116,
     itemAt(
       state.news,
-      int(old - 1, 'spec/satellite/parent/replay-buffer.mu:192:29'),
-      'spec/satellite/parent/replay-buffer.mu:192:16',
+      int(old - 1, 'spec/satellite/parent/replay-buffer.mu:191:29'),
+      'spec/satellite/parent/replay-buffer.mu:191:16',
     ).place,
   )
-  state.news = x.wrote(120, drop(state.news, old))
+  state.news = x.wrote(117, drop(state.news, old))
 }
 
 /** Discards the log. (spec/satellite/parent/replay-buffer.mu) */
 function clearLog(x: ParentWork): void {
   const { state } = x
-  state.news = x.wrote(121, List.of<Entry>())
-  state.weight = x.wrote(122, 0)
-  state.unmarked = x.wrote(123, 0)
-  state.unmarkedWeight = x.wrote(124, 0)
+  state.news = x.wrote(118, List.of<Entry>())
+  state.weight = x.wrote(119, 0)
+  state.unmarked = x.wrote(120, 0)
+  state.unmarkedWeight = x.wrote(121, 0)
 }
 
 /** Sends a log entry to those of the `satellites` that it concerns. (spec/satellite/parent/replay-buffer.mu) */
 function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>): void {
-  const { state } = x
   const it = entry.news
   if (it.kind === 'Said') {
     const { payload, from: from2, number: number2, born: senderEpoch, audience: all } = it
-    let recipients: SortedSet<NodeId> = size(all) < size(satellites)
-      ? intersect(all, satellites)
-      : intersect(satellites, all)
-    matched: {
+    const recipients = size(all) < size(satellites) ? intersect(all, satellites) : intersect(satellites, all)
+    if (x.asked(122, size(recipients) !== 0)) {
       if (senderEpoch !== null) {
-        if (x.asked(125, meets(recipients, state.stamping))) {
-          x.send(
-            Relayed$({
-              kind: 'Relayed',
-              place: entry.place,
-              payload,
-              from: from2,
-              stamp: MessageId$({ born: senderEpoch, number: number2 }),
-            }),
-            intersect(recipients, state.stamping),
-          )
-          recipients = without(recipients, state.stamping)
-          break matched
-        }
+        x.send(
+          Relayed$({
+            kind: 'Relayed',
+            place: entry.place,
+            payload,
+            from: from2,
+            stamp: MessageId$({ born: senderEpoch, number: number2 }),
+          }),
+          recipients,
+        )
+      } else {
+        x.send(Downstream$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), recipients)
       }
-      {
-        break matched
-      }
-    }
-    if (x.asked(126, size(recipients) !== 0)) {
-      x.send(Downstream$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), recipients)
     }
   } else if (it.kind === 'Installed') {
     const { ring: theirs, members: all2, directory: listing } = it
@@ -2230,7 +2138,7 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
     }
   } else {
     const { satellite, ring: theirs2, members: all3, processes } = it
-    if (x.asked(127, has(satellites, satellite))) {
+    if (x.asked(123, has(satellites, satellite))) {
       x.send(
         GroupSnapshot$({
           kind: 'Roster',
@@ -2253,8 +2161,8 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
  */
 function updateConfigured(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
-  state.unlisted = x.wrote(128, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
-  state.configured = x.wrote(129, satellites)
+  state.unlisted = x.wrote(124, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
+  state.configured = x.wrote(125, satellites)
 }
 
 /**
@@ -2263,22 +2171,22 @@ function updateConfigured(x: ParentWork, satellites: SortedMap<NodeId, List<Node
  */
 function announceConfiguration(x: ParentWork): void {
   const { config, state } = x
-  state.unlisted = x.wrote(130, intersect(state.unlisted, keysOf(state.known)))
+  state.unlisted = x.wrote(126, intersect(state.unlisted, keysOf(state.known)))
   const added = setOf<NodeId>(
     pairs(state.configured).filter(([s, parents]) => !same(get(state.prefers, s), parents)).map(([s, parents]) => s),
   )
   for (const some of inParts(added).items) {
-    if (x.asked(131, size(some) !== 0)) {
+    if (x.asked(127, size(some) !== 0)) {
       x.emit(ParentMulticast$({
         kind: 'Tell',
         word: AddSatellites$({ kind: 'Lists', prefers: keepKeys(state.configured, some) }),
       }))
     }
   }
-  if (x.asked(132, size(state.unlisted) !== 0)) {
+  if (x.asked(128, size(state.unlisted) !== 0)) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RemoveSatellites$({ kind: 'Unlists', satellites: state.unlisted }) }))
   }
-  if (x.asked(133, !same(state.offered, config.parents))) {
+  if (x.asked(129, !same(state.offered, config.parents))) {
     x.emit(ParentMulticast$({ kind: 'Tell', word: RestartSync$({ kind: 'Regroup' }) }))
   }
 }
@@ -2289,8 +2197,8 @@ function announceConfiguration(x: ParentWork): void {
  */
 function correctAnnouncement(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(134, size(satellites) !== 0)) return // the announcement is still valid
-  state.unlisted = x.wrote(135, without(union(state.unlisted, satellites), keysOf(state.configured)))
+  if (!x.asked(130, size(satellites) !== 0)) return // the announcement is still valid
+  state.unlisted = x.wrote(131, without(union(state.unlisted, satellites), keysOf(state.configured)))
   announceConfiguration(x)
 }
 
@@ -2300,20 +2208,20 @@ function correctAnnouncement(x: ParentWork, satellites: SortedSet<NodeId>): void
  */
 function addSatellite(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
-  state.prefers = x.wrote(136, put(state.prefers, satellite, parents))
-  if (!x.asked(137, get(state.known, satellite) === null)) return // it is known
-  state.known = x.wrote(138, put(state.known, satellite, newEntry()))
+  state.prefers = x.wrote(132, put(state.prefers, satellite, parents))
+  if (!x.asked(133, get(state.known, satellite) === null)) return // it is known
+  state.known = x.wrote(134, put(state.known, satellite, newEntry()))
   assign(x, satellite)
 }
 
 /** Releases a satellite, and removes it from the table. (spec/satellite/parent/commands.mu) */
 function removeSatellite(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(139, get(state.known, satellite) !== null)) return // the satellite was already removed
+  if (!x.asked(135, get(state.known, satellite) !== null)) return // the satellite was already removed
   unassign(x, satellite)
-  state.known = x.wrote(140, dropKeys(state.known, setOf<NodeId>([satellite])))
-  state.prefers = x.wrote(141, dropKeys(state.prefers, setOf<NodeId>([satellite])))
-  state.unlisted = x.wrote(142, without(state.unlisted, setOf<NodeId>([satellite])))
+  state.known = x.wrote(136, dropKeys(state.known, setOf<NodeId>([satellite])))
+  state.prefers = x.wrote(137, dropKeys(state.prefers, setOf<NodeId>([satellite])))
+  state.unlisted = x.wrote(138, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
 /** Refuses all local commands that still await their delivery. (spec/satellite/parent/commands.mu) */
@@ -2327,7 +2235,7 @@ function abandonRequests(x: ParentWork): void {
       refusal: 'the ring has changed: try again',
     }))
   }
-  state.requests = x.wrote(143, emptySet<number>())
+  state.requests = x.wrote(139, emptySet<number>())
 }
 
 /**
@@ -2338,26 +2246,26 @@ function applyCommand(x: ParentWork, request: number, command: SatelliteCommand,
   const { self, state } = x
   const was = state.known
   let refusal: string | null = refusalOf(command, state.known, room(x), state.drained, keysOf(state.reports))
-  if (x.asked(144, refusal === null)) {
+  if (x.asked(140, refusal === null)) {
     if (command.kind === 'MoveSatellite') {
       const { satellite: s, parent } = command
-      if (x.asked(145, parentOf(ownerOf(x, s)) !== parent)) {
+      if (x.asked(141, parentOf(ownerOf(x, s)) !== parent)) {
         move(x, s, parent)
       }
     } else if (command.kind === 'DrainParent') {
       const { parent: parent2 } = command
-      state.drained = x.wrote(146, union(state.drained, setOf<NodeId>([parent2])))
+      state.drained = x.wrote(142, union(state.drained, setOf<NodeId>([parent2])))
       for (const [s2, k] of pairs(state.known)) {
-        if (x.asked(147, parentOf(k.whose) === parent2)) {
+        if (x.asked(143, parentOf(k.whose) === parent2)) {
           rebalance(x, s2)
         }
       }
-      if (x.asked(148, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
+      if (x.asked(144, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
         refusal = 'the other parents have no room for all of its satellites'
       }
     } else if (command.kind === 'UndrainParent') {
       const { parent: parent3 } = command
-      state.drained = x.wrote(149, without(state.drained, setOf<NodeId>([parent3])))
+      state.drained = x.wrote(145, without(state.drained, setOf<NodeId>([parent3])))
     } else {
       for (const s4 of keysOf(state.known).items) {
         rebalance(x, s4)
@@ -2365,8 +2273,8 @@ function applyCommand(x: ParentWork, request: number, command: SatelliteCommand,
     }
   }
   // the command is not awaited on this node
-  if (!x.asked(150, from2 === self && has(state.requests, request))) return
-  state.requests = x.wrote(151, without(state.requests, setOf<number>([request])))
+  if (!x.asked(146, from2 === self && has(state.requests, request))) return
+  state.requests = x.wrote(147, without(state.requests, setOf<number>([request])))
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
     request,
@@ -2390,13 +2298,13 @@ function rebalance(x: ParentWork, satellite: NodeId): void {
 /** spec/satellite/parent/commands.mu */
 function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(152, ownerOf(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
-  if (!x.asked(153, parentOf(ownerOf(x, satellite)) !== null)) return // it is absent
+  if (!x.asked(148, ownerOf(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
+  if (!x.asked(149, parentOf(ownerOf(x, satellite)) !== null)) return // it is absent
   const holder = parentOf(ownerOf(x, satellite))
   if (holder !== null) {
     // there is no better parent
     if (!x.asked(
-      154,
+      150,
       betterParent(
         room(x),
         parents,
@@ -2422,9 +2330,9 @@ function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<Nod
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
-  if (x.asked(155, get(state.sessions, satellite) !== null)) {
+  if (x.asked(151, get(state.sessions, satellite) !== null)) {
     close(x, satellite)
-    state.parting = x.wrote(156, union(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(152, union(state.parting, setOf<NodeId>([satellite])))
   }
   setOwner(x, satellite, AssignedTo$({ kind: 'Due', parent }))
 }
@@ -2435,8 +2343,8 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
  */
 function reportSessionLost(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  state.parting = x.wrote(157, without(state.parting, setOf<NodeId>([satellite])))
-  if (!x.asked(158, get(state.sessions, satellite) !== null)) return // the satellite has no session here
+  state.parting = x.wrote(153, without(state.parting, setOf<NodeId>([satellite])))
+  if (!x.asked(154, get(state.sessions, satellite) !== null)) return // the satellite has no session here
   const session = get(state.sessions, satellite)
   if (session !== null) {
     close(x, satellite)
@@ -2448,19 +2356,18 @@ function reportSessionLost(x: ParentWork, satellite: NodeId): void {
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
-  state.parting = x.wrote(159, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(155, without(state.parting, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
 /** Removes a session from the local state. (spec/satellite/parent/sessions.mu) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(160, has(state.open, satellite))) {
+  if (x.asked(156, has(state.open, satellite))) {
     x.emit(Unlinked$({ kind: 'Unlinked', satellite }))
   }
-  state.sessions = x.wrote(161, dropKeys(state.sessions, setOf<NodeId>([satellite])))
-  state.open = x.wrote(162, without(state.open, setOf<NodeId>([satellite])))
-  state.stamping = x.wrote(163, without(state.stamping, setOf<NodeId>([satellite])))
+  state.sessions = x.wrote(157, dropKeys(state.sessions, setOf<NodeId>([satellite])))
+  state.open = x.wrote(158, without(state.open, setOf<NodeId>([satellite])))
 }
 
 /**
@@ -2471,35 +2378,35 @@ function close(x: ParentWork, satellite: NodeId): void {
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean, unacknowledged: number): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, 'spec/satellite/parent/sessions.mu:97:16').last
+  const last2 = valueAt(state.sessions, satellite, 'spec/satellite/parent/sessions.mu:91:16').last
   const received = countUpTo(state.news, last2 ?? state.at)
   const later = drop(state.news, received)
   if (x.asked(
-    164,
+    159,
     !missed &&
       received > 0 &&
       same(
         itemAt(
           state.news,
-          int(received - 1, 'spec/satellite/parent/sessions.mu:102:29'),
-          'spec/satellite/parent/sessions.mu:102:16',
+          int(received - 1, 'spec/satellite/parent/sessions.mu:96:29'),
+          'spec/satellite/parent/sessions.mu:96:16',
         ).place,
         last2,
       ) &&
       size(new List<Entry>(later.items.filter(entry => isSentBy(entry.news, satellite)))) >= unacknowledged,
   )) {
     for (const entry2 of later.items) {
-      if (x.asked(165, isFor(entry2.news, satellite))) {
+      if (x.asked(160, isFor(entry2.news, satellite))) {
         forwardEntry(x, entry2, setOf<NodeId>([satellite]))
       }
     }
-    if (x.asked(166, state.lead > 0)) {
+    if (x.asked(161, state.lead > 0)) {
       snapshot(x, satellite, false)
     }
   } else {
     snapshot(x, satellite, last2 !== null)
   }
-  state.open = x.wrote(167, union(state.open, setOf<NodeId>([satellite])))
+  state.open = x.wrote(162, union(state.open, setOf<NodeId>([satellite])))
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
@@ -2508,7 +2415,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
   const processes = processesIn(
     state.directory,
-    groupsOf(valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:119:53').own),
+    groupsOf(valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:113:53').own),
   )
   x.send(
     GroupSnapshot$({
@@ -2517,7 +2424,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:125:22').told,
+      told: valueAt(state.known, satellite, 'spec/satellite/parent/sessions.mu:119:22').told,
       gap,
     }),
     satellite,
@@ -2534,7 +2441,7 @@ function here(x: ParentReading): SequenceNumber {
  * The ring id with `ringOffset` added. Without an offset it returns `ring` itself, so that stored `SequenceNumber`s share one value.
  */
 function leading({ state }: ParentReading): Ring {
-  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '205:75') })
+  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '200:75') })
 }
 
 /**
@@ -2547,7 +2454,7 @@ function uneven({ state }: ParentReading): boolean {
 
 /** The sequence number of the newest log entry. */
 function latest({ state }: ParentReading): SequenceNumber {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '210:73').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '205:73').place
 }
 
 /** The owner of a satellite. A satellite that is not in the table has none. */
@@ -2567,13 +2474,10 @@ function takers({ state }: ParentReading): SortedSet<NodeId> {
 
 /**
  * The drained parents, which as a last resort adopt a satellite that no other parent can reach or has capacity for. It would
- * otherwise be lost, and perhaps fenced. All parents must decide alike, so the set is empty unless all of them support this rule.
- * (spec/satellite/parent/ownership.mu)
+ * otherwise be lost, and perhaps fenced. (spec/satellite/parent/ownership.mu)
  */
 function reserves({ state }: ParentReading): SortedSet<NodeId> {
-  return size(state.drained) !== 0 && pairs(state.reports).every(([p, summary]) => supportsLastResort(p, summary))
-    ? intersect(keysOf(state.capacity), state.drained)
-    : emptySet<NodeId>()
+  return intersect(keysOf(state.capacity), state.drained)
 }
 
 /** The best parent that has free capacity and has not `tried` yet. (spec/satellite/parent/ownership.mu) */
@@ -2631,7 +2535,7 @@ function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Owners
   if (was.kind === 'Held') {
     const { parent } = was
     if (has(keysOf(state.reports), parent) &&
-      has(valueAt(state.reports, parent, 'spec/satellite/parent/sync.mu:160:68').keeps, satellite)) {
+      has(valueAt(state.reports, parent, 'spec/satellite/parent/sync.mu:158:68').keeps, satellite)) {
       return was
     }
   }
@@ -2690,260 +2594,253 @@ const settings: Settings<ParentConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 36, column: 61, text: 'load[previous] := load[previous] - 1', field: 'load' },
-  /* 1 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 37, column: 38, text: 'load[next] := load[next] + 1', field: 'load' },
-  /* 2 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 38, column: 5, text: 'known[satellite].owner := now', field: 'known' },
-  /* 3 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 39, column: 8, text: 'now == AssignedTo(self)' },
-  /* 4 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 39, column: 34, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 5 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 47, column: 8, text: 'satellite in members' },
-  /* 6 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 54, column: 12, text: 'not known[satellite].gone' },
-  /* 7 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 56, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 8 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 64, column: 10, text: 'size(queue) > 0', reason: 'no satellite is waiting to be claimed' },
-  /* 9 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 65, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 10 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 68, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 11 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 69, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 12 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 73, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 13 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 87, column: 10, text: 'ownerOf(satellite) == AssignedTo(from)', reason: 'the satellite is not assigned to that parent' },
-  /* 14 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 88, column: 5, text: 'known[satellite].owner := Claimed(parent: from, epoch: here())', field: 'known' },
-  /* 15 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 89, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
-  /* 16 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 91, column: 8, text: 'get(configured, satellite) == None' },
-  /* 17 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 94, column: 7, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 18 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 95, column: 7, text: 'sessions[satellite] := Session(epoch: here(), incarnation: 0, last: None, outbox: None)', field: 'sessions' },
-  /* 19 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 103, column: 8, text: 'not precedes(reached, here())' },
-  /* 20 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 103, column: 40, text: 'ringOffset := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 21 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 104, column: 5, text: 'at := here()', field: 'at' },
-  /* 22 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 105, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 23 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 112, column: 8, text: 'satellite in pending' },
-  /* 24 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 113, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 25 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 114, column: 8, text: 'satellite in handingOver' },
-  /* 26 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 136, column: 10, text: 'change.number <= deliveredUpTo' },
-  /* 27 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 138, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
-  /* 28 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 142, column: 5, text: 'known[satellite] := SatelliteEntry( Held(parent, epoch), tried: {}, incarnation: handshake.incarnation, deliveredUpTo: deliveredUpTo, processes: known[satellite].processes, gone: false, firstEpoch: firstEpoch )', field: 'known' },
-  /* 29 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 155, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 30 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 158, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 31 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 159, column: 10, text: 'returnedCount == 0' },
-  /* 32 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 160, column: 7, text: 'returnedCount := returnedCount + 1', field: 'found' },
-  /* 33 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 162, column: 8, text: 'parent in drained' },
-  /* 34 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 176, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 184, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
-  /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 207, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
-  /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 210, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
-  /* 38 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 36, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 39 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 37, column: 5, text: 'lastEventAt := if precedes(latest(), missedAt ?? latest()) then missedAt ?? at else latest()', field: 'came' },
-  /* 40 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 38, column: 5, text: 'round := index', field: 'round' },
-  /* 41 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 39, column: 5, text: 'reportedParents := None', field: 'offered' },
-  /* 42 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 40, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 43 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 41, column: 5, text: 'awaited := {}', field: 'awaited' },
-  /* 44 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 42, column: 5, text: 'source := None', field: 'source' },
-  /* 45 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 43, column: 5, text: 'incoming := emptyTable', field: 'incoming' },
-  /* 46 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 59, column: 5, text: 'reportedParents := Some(config.parents)', field: 'offered' },
-  /* 47 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 84, column: 10, text: 'reports != {} and awaited - legacyParents subset keys(reports)', reason: 'some reports are still missing' },
-  /* 48 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 86, column: 8, text: 'members - legacyParents subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 49 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 90, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 50 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 91, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
-  /* 51 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 116, column: 8, text: 'index < 0' },
-  /* 52 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 116, column: 20, text: 'index := 0', field: 'index' },
-  /* 53 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 117, column: 8, text: 'not inTransitional' },
-  /* 54 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 118, column: 7, text: 'transitionalSet := {}', field: 'alike' },
-  /* 55 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 119, column: 7, text: 'part := None', field: 'part' },
-  /* 56 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 121, column: 8, text: 'quorum()' },
-  /* 57 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 122, column: 7, text: 'ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })', field: 'lead' },
-  /* 58 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 126, column: 8, text: 'forgets or best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best)' },
-  /* 59 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 131, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 60 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 136, column: 10, text: 'theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch' },
-  /* 61 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 142, column: 5, text: 'known := { s: k with { owner: ownerAfterSync(s, k.owner), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 62 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 146, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 63 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 147, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 64 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 148, column: 8, text: 'quorum()' },
-  /* 65 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 169, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
-  /* 66 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 170, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 67 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 176, column: 5, text: 'become Acting', field: 'phase' },
-  /* 68 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 180, column: 5, text: 'intact := true', field: 'intact' },
-  /* 69 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 181, column: 5, text: 'membersAt := members', field: 'membersAt' },
-  /* 70 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 182, column: 5, text: 'missedAt := None', field: 'lapsed' },
-  /* 71 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 183, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
-  /* 72 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 184, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 73 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 186, column: 10, text: 'ownerOf(s) != Held(parent: self, epoch: session.epoch)' },
-  /* 74 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 189, column: 8, text: 'whole' },
-  /* 75 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 193, column: 8, text: 'not whole' },
-  /* 76 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 198, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 77 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 200, column: 12, text: 'parent == self and s not in open' },
-  /* 78 */ { kind: 'where', file: 'spec/satellite/parent/sync.mu', line: 205, column: 44, text: 'known[s].tried == {} and s not in members' },
-  /* 79 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 210, column: 10, text: 'k.owner == NoParent' },
-  /* 80 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 212, column: 12, text: 'k.tried == {}' },
-  /* 81 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 216, column: 8, text: 'reserves() != {}' },
-  /* 82 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 218, column: 12, text: 'k.owner is Held(_, _) and parentOf(k.owner) ?? self in drained' },
-  /* 83 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 228, column: 5, text: 'become Idle', field: 'phase' },
-  /* 84 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 229, column: 5, text: 'intact := false', field: 'intact' },
-  /* 85 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 231, column: 5, text: 'known := { s: k with { owner: NoParent } for s, k in known }', field: 'known' },
-  /* 86 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 260, column: 10, text: 'was != now', reason: 'they know' },
-  /* 87 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 265, column: 5, text: 'directory := withProcesses(directory, satellite, now)', field: 'directory' },
-  /* 88 */ { kind: 'when', file: 'spec/satellite/parent/legacy.mu', line: 12, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'the report belongs to an earlier ring, or is another parent\'s answer' },
-  /* 89 */ { kind: 'if', file: 'spec/satellite/parent/legacy.mu', line: 14, column: 8, text: 'legacyParents == {}' },
-  /* 90 */ { kind: 'assign', file: 'spec/satellite/parent/legacy.mu', line: 20, column: 5, text: 'legacyParents := legacyParents + { from }', field: 'older' },
-  /* 91 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 17, column: 10, text: 'k.incarnation == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
-  /* 92 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 18, column: 10, text: 'numbered.number == k.deliveredUpTo + 1 or k.deliveredUpTo == uncounted', reason: 'the message is not the next in sequence' },
-  /* 93 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 20, column: 5, text: 'known[satellite].deliveredUpTo := numbered.number', field: 'known' },
-  /* 94 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 29, column: 8, text: 'isJoinOrLeave(payload) and not groupsOf(processes) subset groupsOf(was)' },
-  /* 95 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 35, column: 5, text: 'known[satellite].processes := processes', field: 'known' },
-  /* 96 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 36, column: 5, text: 'directory := withProcesses(directory, satellite, processes)', field: 'directory' },
-  /* 97 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 51, column: 10, text: 'isDuplicate(get(delivered, satellite), messageId, payload)' },
-  /* 98 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 55, column: 7, text: 'delivered[satellite] := laterId(get(delivered, satellite), messageId)', field: 'delivered' },
-  /* 99 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 107, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 100 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 109, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 101 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 110, column: 8, text: 'phase == Acting' },
-  /* 102 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 118, column: 5, text: 'missedAt := Some(here())', field: 'lapsed' },
-  /* 103 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 124, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 104 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 125, column: 15, text: 'isJoinOrLeave(payload)' },
-  /* 105 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 126, column: 9, text: 'directory := withProcesses(directory, from, withJoinOrLeave(processesOf(directory, from), payload))', field: 'directory' },
-  /* 106 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 159, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 107 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 160, column: 5, text: 'at := here()', field: 'at' },
-  /* 108 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 164, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
-  /* 109 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 166, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 110 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 167, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 111 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 173, column: 5, text: 'replayBuffer := append(replayBuffer, entry)', field: 'news' },
-  /* 112 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 174, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 113 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 175, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 114 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 176, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 115 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 177, column: 8, text: 'size(replayBuffer) > config.history or weight > config.weight' },
-  /* 116 */ { kind: 'while', file: 'spec/satellite/parent/replay-buffer.mu', line: 186, column: 11, text: 'old + 1 < size(replayBuffer) and (size(replayBuffer) - old > most or rest > heaviest)' },
-  /* 117 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 190, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
-  /* 118 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 191, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 119 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 192, column: 5, text: 'dropped := replayBuffer[old - 1].sequence', field: 'dropped' },
-  /* 120 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 193, column: 5, text: 'replayBuffer := drop(replayBuffer, old)', field: 'news' },
-  /* 121 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 198, column: 5, text: 'replayBuffer := []', field: 'news' },
-  /* 122 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 199, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 123 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 200, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 124 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 201, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 125 */ { kind: 'where', file: 'spec/satellite/parent/replay-buffer.mu', line: 209, column: 48, text: 'recipients meets acceptsIds' },
-  /* 126 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 218, column: 12, text: 'recipients != {}' },
-  /* 127 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 235, column: 61, text: 'satellite in satellites' },
-  /* 128 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 24, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 129 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 25, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 130 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 31, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 131 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 34, column: 10, text: 'some != {}' },
-  /* 132 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 36, column: 8, text: 'unlisted != {}' },
-  /* 133 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 37, column: 8, text: 'reportedParents != Some(config.parents)' },
-  /* 134 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 42, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
-  /* 135 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 43, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 136 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 49, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 137 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 50, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 138 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 51, column: 5, text: 'known[satellite] := newEntry()', field: 'known' },
-  /* 139 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 57, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
-  /* 140 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 59, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 141 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 60, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 142 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 61, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 143 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 82, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 144 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 89, column: 8, text: 'refusal == None' },
-  /* 145 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 91, column: 40, text: 'parentOf(ownerOf(s)) != Some(parent)' },
-  /* 146 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 93, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 147 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 95, column: 16, text: 'parentOf(k.owner) == Some(parent)' },
-  /* 148 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 97, column: 14, text: 'exists s, k in known: k.owner is Held(_, _) and parentOf(k.owner) == Some(parent)' },
-  /* 149 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 101, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 150 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 105, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
-  /* 151 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 106, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 152 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 115, column: 10, text: 'not ownerOf(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
-  /* 153 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 116, column: 10, text: 'parentOf(ownerOf(satellite)) is Some(holder)', reason: 'it is absent' },
-  /* 154 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 117, column: 10, text: 'betterParent(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
-  /* 155 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 123, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 156 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 125, column: 7, text: 'handingOver := handingOver + { satellite }', field: 'parting' },
-  /* 157 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 72, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 158 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 73, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
-  /* 159 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 81, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
-  /* 160 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 87, column: 8, text: 'satellite in open' },
-  /* 161 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 88, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 89, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 163 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 90, column: 5, text: 'acceptsIds := acceptsIds - { satellite }', field: 'stamping' },
-  /* 164 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 100, column: 8, text: 'not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last and size([entry for entry in later where isSentBy(entry.event, satellite)]) >= unacknowledged' },
-  /* 165 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 105, column: 12, text: 'isFor(entry.event, satellite)' },
-  /* 166 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 109, column: 10, text: 'ringOffset > 0' },
-  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 113, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 168 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 78, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 169 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 193, column: 5, text: 'returnedCount := 0', field: 'found' },
-  /* 170 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 194, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
-  /* 171 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 196, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
-  /* 172 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 198, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 173 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 199, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 174 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 199, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 175 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 16, column: 5, text: 'transitionalSet := if transitionalSet == {} then survivors else transitionalSet & survivors', field: 'alike' },
-  /* 176 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 17, column: 5, text: 'part := first(transitionalSet)', field: 'part' },
-  /* 177 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 18, column: 5, text: 'inTransitional := true', field: 'ending' },
-  /* 178 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 21, column: 24, text: 'straggling := now', field: 'straggling' },
-  /* 179 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 25, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 180 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 26, column: 5, text: 'members := all', field: 'members' },
-  /* 181 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 27, column: 5, text: 'index := unsynchronised', field: 'index' },
-  /* 182 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 28, column: 5, text: 'inTransitional := false', field: 'ending' },
-  /* 183 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 29, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 184 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 30, column: 5, text: 'legacyParents := {}', field: 'older' },
-  /* 185 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 52, column: 10, text: 'done == ring', reason: 'the message belongs to an earlier ring' },
-  /* 186 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 53, column: 5, text: 'round := 0', field: 'round' },
-  /* 187 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 75, column: 5, text: 'blockingVotes := min(needed, expected - needed + 1)', field: 'blockingVotes' },
-  /* 188 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 76, column: 10, text: 'now != quorate', reason: 'the quorum state is unchanged' },
-  /* 189 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 77, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 190 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 78, column: 8, text: 'reportedParents is Some(_)' },
-  /* 191 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 239, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 192 */ { kind: 'when', file, line: 222, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 193 */ { kind: 'assign', file, line: 223, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 194 */ { kind: 'when', file, line: 226, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
-  /* 195 */ { kind: 'if', file, line: 228, column: 12, text: 'reports == {}' },
-  /* 196 */ { kind: 'assign', file, line: 229, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
-  /* 197 */ { kind: 'assign', file, line: 231, column: 9, text: 'reports[from] := summary', field: 'reports' },
-  /* 198 */ { kind: 'when', file, line: 235, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
-  /* 199 */ { kind: 'assign', file, line: 236, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 200 */ { kind: 'if', file, line: 237, column: 12, text: 'complete' },
-  /* 201 */ { kind: 'if', file, line: 241, column: 12, text: 'source == None' },
-  /* 202 */ { kind: 'when', file, line: 252, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 203 */ { kind: 'assign', file, line: 253, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 204 */ { kind: 'if', file, line: 258, column: 12, text: 'quorum()' },
-  /* 205 */ { kind: 'when', file, line: 268, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
-  /* 206 */ { kind: 'assign', file, line: 269, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 207 */ { kind: 'assign', file, line: 270, column: 5, text: 'at := here()', field: 'at' },
-  /* 208 */ { kind: 'where', file, line: 274, column: 39, text: 'ownerOf(s) == Claimed(parent: from, epoch: epoch)' },
-  /* 209 */ { kind: 'where', file, line: 280, column: 30, text: 'isOwner(from, s, epoch)' },
-  /* 210 */ { kind: 'if', file, line: 281, column: 12, text: 'ownerOf(s) is Held(_, _)' },
-  /* 211 */ { kind: 'assign', file, line: 282, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 212 */ { kind: 'where', file, line: 286, column: 41, text: 'isOwner(from, s, epoch)' },
-  /* 213 */ { kind: 'assign', file, line: 288, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 214 */ { kind: 'where', file, line: 292, column: 46, text: 'isOwner(from, s, epoch) and part == None' },
-  /* 215 */ { kind: 'if', file, line: 296, column: 12, text: 'from == self' },
-  /* 216 */ { kind: 'if', file, line: 302, column: 12, text: 'from == self' },
-  /* 217 */ { kind: 'if', file, line: 309, column: 12, text: 'not quorum()' },
-  /* 218 */ { kind: 'if', file, line: 315, column: 8, text: 'intact and content != RestartSync' },
-  /* 219 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 62, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 220 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 64, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 221 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 65, column: 8, text: 'uneven()' },
-  /* 222 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 70, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 223 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 71, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 224 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 81, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 225 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 83, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 226 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 85, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
-  /* 227 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 86, column: 8, text: 'uneven()' },
-  /* 228 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 95, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
-  /* 229 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
-  /* 230 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 98, column: 8, text: 'not uneven()' },
-  /* 231 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 98, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 232 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 100, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
-  /* 233 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 134, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
-  /* 234 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 136, column: 10, text: 'k.processes != {}' },
-  /* 235 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 142, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
-  /* 236 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 144, column: 26, text: 'directory := withProcesses(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 237 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 19, column: 8, text: 'reportedParents != Some(config.parents)' },
-  /* 238 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 65, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 239 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 11, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
-  /* 240 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 12, column: 5, text: 'sessions[peer].outbox := Some(outbox)', field: 'sessions' },
-  /* 241 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 13, column: 5, text: 'acceptsIds := acceptsIds + { peer }', field: 'stamping' },
-  /* 242 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 20, column: 10, text: 'get(sessions, peer) is Some(session) and session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
-  /* 243 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 20, column: 51, text: 'session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
-  /* 244 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 23, column: 10, text: 'k.firstEpoch != Some(outbox.firstEpoch) or outbox.acknowledged > k.deliveredUpTo', reason: 'the table counts the satellite\'s messages' },
-  /* 245 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 25, column: 5, text: 'sessions[peer].outbox := Some(outbox with { acknowledged: upTo })', field: 'sessions' },
-  /* 246 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 30, column: 10, text: 'get(sessions, peer) is Some(session) and session.epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 247 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 30, column: 51, text: 'session.epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 248 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 32, column: 5, text: 'sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }', field: 'sessions' },
-  /* 249 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 43, column: 10, text: 'isRelayed(numbered.payload)', reason: 'satellites may not send this payload' },
-  /* 250 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 44, column: 10, text: 'get(sessions, peer) is Some(session) and session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 251 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 44, column: 51, text: 'session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
-  /* 252 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 57, column: 10, text: 'get(sessions, peer) == None or sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
-  /* 253 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 65, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 0 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 33, column: 61, text: 'load[previous] := load[previous] - 1', field: 'load' },
+  /* 1 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 34, column: 38, text: 'load[next] := load[next] + 1', field: 'load' },
+  /* 2 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 35, column: 5, text: 'known[satellite].owner := now', field: 'known' },
+  /* 3 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 36, column: 8, text: 'now == AssignedTo(self)' },
+  /* 4 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 36, column: 34, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 5 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 44, column: 8, text: 'satellite in members' },
+  /* 6 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 51, column: 12, text: 'not known[satellite].gone' },
+  /* 7 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 53, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 8 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 61, column: 10, text: 'size(queue) > 0', reason: 'no satellite is waiting to be claimed' },
+  /* 9 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 62, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 10 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 65, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 11 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 66, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 12 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 70, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 13 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 84, column: 10, text: 'ownerOf(satellite) == AssignedTo(from)', reason: 'the satellite is not assigned to that parent' },
+  /* 14 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 85, column: 5, text: 'known[satellite].owner := Claimed(parent: from, epoch: here())', field: 'known' },
+  /* 15 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 86, column: 10, text: 'from == self', reason: 'the claim is another parent\'s' },
+  /* 16 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 88, column: 8, text: 'get(configured, satellite) == None' },
+  /* 17 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 91, column: 7, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 18 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 92, column: 7, text: 'sessions[satellite] := Session(epoch: here(), incarnation: 0, last: None, outbox: None)', field: 'sessions' },
+  /* 19 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 100, column: 8, text: 'not precedes(reached, here())' },
+  /* 20 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 100, column: 40, text: 'ringOffset := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 21 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 101, column: 5, text: 'at := here()', field: 'at' },
+  /* 22 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 102, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 23 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 109, column: 8, text: 'satellite in pending' },
+  /* 24 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 110, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 25 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 111, column: 8, text: 'satellite in handingOver' },
+  /* 26 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 126, column: 10, text: 'change.number <= deliveredUpTo' },
+  /* 27 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 128, column: 8, text: 'restarted or aheadOfTable or prior.gone' },
+  /* 28 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 132, column: 5, text: 'known[satellite] := SatelliteEntry( Held(parent, epoch), tried: {}, incarnation: handshake.incarnation, deliveredUpTo: deliveredUpTo, processes: known[satellite].processes, gone: false, firstEpoch: firstEpoch )', field: 'known' },
+  /* 29 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 145, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 30 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 148, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 31 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 149, column: 10, text: 'returnedCount == 0' },
+  /* 32 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 150, column: 7, text: 'returnedCount := returnedCount + 1', field: 'found' },
+  /* 33 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 152, column: 8, text: 'parent in drained' },
+  /* 34 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 166, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 35 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 174, column: 8, text: 'self == min(keys(reports)) and not armed(retryTimer)' },
+  /* 36 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 197, column: 10, text: 'get(known, satellite) is Some(_) and ownerOf(satellite) == NoParent', reason: 'the satellite has a parent, or is not listed' },
+  /* 37 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 200, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 38 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 35, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 39 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 36, column: 5, text: 'lastEventAt := if precedes(latest(), missedAt ?? latest()) then missedAt ?? at else latest()', field: 'came' },
+  /* 40 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 37, column: 5, text: 'round := index', field: 'round' },
+  /* 41 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 38, column: 5, text: 'reportedParents := None', field: 'offered' },
+  /* 42 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 39, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 43 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 40, column: 5, text: 'awaited := {}', field: 'awaited' },
+  /* 44 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 41, column: 5, text: 'source := None', field: 'source' },
+  /* 45 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 42, column: 5, text: 'incoming := emptyTable', field: 'incoming' },
+  /* 46 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 58, column: 5, text: 'reportedParents := Some(config.parents)', field: 'offered' },
+  /* 47 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 83, column: 10, text: 'reports != {} and awaited subset keys(reports)', reason: 'some reports are still missing' },
+  /* 48 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 85, column: 8, text: 'members subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 49 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 88, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 50 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 89, column: 12, text: 'best == self', reason: 'another parent has the latest state' },
+  /* 51 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 114, column: 8, text: 'index < 0' },
+  /* 52 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 114, column: 20, text: 'index := 0', field: 'index' },
+  /* 53 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 115, column: 8, text: 'not inTransitional' },
+  /* 54 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 116, column: 7, text: 'transitionalSet := {}', field: 'alike' },
+  /* 55 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 117, column: 7, text: 'part := None', field: 'part' },
+  /* 56 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 119, column: 8, text: 'quorum()' },
+  /* 57 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 120, column: 7, text: 'ringOffset := max({ summary.ringOffset for _, summary in reports } + { ringOffset })', field: 'lead' },
+  /* 58 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 124, column: 8, text: 'forgets or best.at != at or best.lastEventAt != lastEventAt or exists _, other in reports: hasUnseenEvents(other, best)' },
+  /* 59 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 129, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 60 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 134, column: 10, text: 'theirs.deliveredUpTo > ours.deliveredUpTo or theirs.firstEpoch != ours.firstEpoch' },
+  /* 61 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 140, column: 5, text: 'known := { s: k with { owner: ownerAfterSync(s, k.owner), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 62 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 144, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 63 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 145, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 64 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 146, column: 8, text: 'quorum()' },
+  /* 65 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 167, column: 10, text: 'from in keys(reports)', reason: 'the message belongs to an earlier round' },
+  /* 66 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 168, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 67 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 174, column: 5, text: 'become Acting', field: 'phase' },
+  /* 68 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 178, column: 5, text: 'intact := true', field: 'intact' },
+  /* 69 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 179, column: 5, text: 'membersAt := members', field: 'membersAt' },
+  /* 70 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 180, column: 5, text: 'missedAt := None', field: 'lapsed' },
+  /* 71 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 181, column: 5, text: 'capacity := { p: summary.capacity for p, summary in reports where summary.capacity > 0 }', field: 'capacity' },
+  /* 72 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 182, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 73 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 184, column: 10, text: 'ownerOf(s) != Held(parent: self, epoch: session.epoch)' },
+  /* 74 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 187, column: 8, text: 'whole' },
+  /* 75 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 191, column: 8, text: 'not whole' },
+  /* 76 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 196, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 77 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 198, column: 12, text: 'parent == self and s not in open' },
+  /* 78 */ { kind: 'where', file: 'spec/satellite/parent/sync.mu', line: 203, column: 44, text: 'known[s].tried == {} and s not in members' },
+  /* 79 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 208, column: 10, text: 'k.owner == NoParent' },
+  /* 80 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 210, column: 12, text: 'k.tried == {}' },
+  /* 81 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 214, column: 8, text: 'reserves() != {}' },
+  /* 82 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 216, column: 12, text: 'k.owner is Held(_, _) and parentOf(k.owner) ?? self in drained' },
+  /* 83 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 226, column: 5, text: 'become Idle', field: 'phase' },
+  /* 84 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 227, column: 5, text: 'intact := false', field: 'intact' },
+  /* 85 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 229, column: 5, text: 'known := { s: k with { owner: NoParent } for s, k in known }', field: 'known' },
+  /* 86 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 258, column: 10, text: 'was != now', reason: 'they know' },
+  /* 87 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 263, column: 5, text: 'directory := withProcesses(directory, satellite, now)', field: 'directory' },
+  /* 88 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 17, column: 10, text: 'k.incarnation == incarnation and not k.gone', reason: 'the sender is another incarnation, or is gone' },
+  /* 89 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 18, column: 10, text: 'numbered.number == k.deliveredUpTo + 1', reason: 'the message is not the next in sequence' },
+  /* 90 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 19, column: 5, text: 'known[satellite].deliveredUpTo := numbered.number', field: 'known' },
+  /* 91 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 28, column: 8, text: 'isJoinOrLeave(payload) and not groupsOf(processes) subset groupsOf(was)' },
+  /* 92 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 34, column: 5, text: 'known[satellite].processes := processes', field: 'known' },
+  /* 93 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 35, column: 5, text: 'directory := withProcesses(directory, satellite, processes)', field: 'directory' },
+  /* 94 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 50, column: 10, text: 'isDuplicate(get(delivered, satellite), messageId, payload)' },
+  /* 95 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 54, column: 7, text: 'delivered[satellite] := laterId(get(delivered, satellite), messageId)', field: 'delivered' },
+  /* 96 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 106, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 97 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 108, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 98 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 109, column: 8, text: 'phase == Acting' },
+  /* 99 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 117, column: 5, text: 'missedAt := Some(here())', field: 'lapsed' },
+  /* 100 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 123, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 101 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 124, column: 15, text: 'isJoinOrLeave(payload)' },
+  /* 102 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 125, column: 9, text: 'directory := withProcesses(directory, from, withJoinOrLeave(processesOf(directory, from), payload))', field: 'directory' },
+  /* 103 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 158, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 104 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 159, column: 5, text: 'at := here()', field: 'at' },
+  /* 105 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 163, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'no watermark is due yet' },
+  /* 106 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 165, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 107 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 166, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 108 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 172, column: 5, text: 'replayBuffer := append(replayBuffer, entry)', field: 'news' },
+  /* 109 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 173, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 110 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 174, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 111 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 175, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 112 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 176, column: 8, text: 'size(replayBuffer) > config.history or weight > config.weight' },
+  /* 113 */ { kind: 'while', file: 'spec/satellite/parent/replay-buffer.mu', line: 185, column: 11, text: 'old + 1 < size(replayBuffer) and (size(replayBuffer) - old > most or rest > heaviest)' },
+  /* 114 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 189, column: 10, text: 'old > 0', reason: 'the newest entry is never dropped' },
+  /* 115 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 190, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 116 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 191, column: 5, text: 'dropped := replayBuffer[old - 1].sequence', field: 'dropped' },
+  /* 117 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 192, column: 5, text: 'replayBuffer := drop(replayBuffer, old)', field: 'news' },
+  /* 118 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 197, column: 5, text: 'replayBuffer := []', field: 'news' },
+  /* 119 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 198, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 120 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 199, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 121 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 200, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 122 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 208, column: 12, text: 'recipients != {}' },
+  /* 123 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 228, column: 61, text: 'satellite in satellites' },
+  /* 124 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 24, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 125 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 25, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 126 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 31, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 127 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 34, column: 10, text: 'some != {}' },
+  /* 128 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 36, column: 8, text: 'unlisted != {}' },
+  /* 129 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 37, column: 8, text: 'reportedParents != Some(config.parents)' },
+  /* 130 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 42, column: 10, text: 'satellites != {}', reason: 'the announcement is still valid' },
+  /* 131 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 43, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 132 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 49, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 133 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 50, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 134 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 51, column: 5, text: 'known[satellite] := newEntry()', field: 'known' },
+  /* 135 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 57, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'the satellite was already removed' },
+  /* 136 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 59, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 137 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 60, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 138 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 61, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 139 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 82, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 140 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 89, column: 8, text: 'refusal == None' },
+  /* 141 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 91, column: 40, text: 'parentOf(ownerOf(s)) != Some(parent)' },
+  /* 142 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 93, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 143 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 95, column: 16, text: 'parentOf(k.owner) == Some(parent)' },
+  /* 144 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 97, column: 14, text: 'exists s, k in known: k.owner is Held(_, _) and parentOf(k.owner) == Some(parent)' },
+  /* 145 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 101, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 146 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 105, column: 10, text: 'from == self and request in requests', reason: 'the command is not awaited on this node' },
+  /* 147 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 106, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 148 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 115, column: 10, text: 'not ownerOf(satellite) is Claimed(_, _)', reason: 'the satellite is being claimed' },
+  /* 149 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 116, column: 10, text: 'parentOf(ownerOf(satellite)) is Some(holder)', reason: 'it is absent' },
+  /* 150 */ { kind: 'when', file: 'spec/satellite/parent/commands.mu', line: 117, column: 10, text: 'betterParent(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'there is no better parent' },
+  /* 151 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 123, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 152 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 125, column: 7, text: 'handingOver := handingOver + { satellite }', field: 'parting' },
+  /* 153 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 67, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 154 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 68, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'the satellite has no session here' },
+  /* 155 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 76, column: 5, text: 'handingOver := handingOver - { satellite }', field: 'parting' },
+  /* 156 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 82, column: 8, text: 'satellite in open' },
+  /* 157 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 83, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 158 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 84, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 159 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 94, column: 8, text: 'not missed and received > 0 and Some(replayBuffer[received - 1].sequence) == last and size([entry for entry in later where isSentBy(entry.event, satellite)]) >= unacknowledged' },
+  /* 160 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 99, column: 12, text: 'isFor(entry.event, satellite)' },
+  /* 161 */ { kind: 'if', file: 'spec/satellite/parent/sessions.mu', line: 103, column: 10, text: 'ringOffset > 0' },
+  /* 162 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 107, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 163 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 75, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 164 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 183, column: 5, text: 'returnedCount := 0', field: 'found' },
+  /* 165 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 184, column: 10, text: 'size(absent) > 0', reason: 'no satellite is absent' },
+  /* 166 */ { kind: 'when', file: 'spec/satellite/parent/ownership.mu', line: 186, column: 10, text: 'withFreeCapacity(room(), takers() + reserves()) != {}', reason: 'no parent has free capacity' },
+  /* 167 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 188, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 168 */ { kind: 'if', file: 'spec/satellite/parent/ownership.mu', line: 189, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 169 */ { kind: 'assign', file: 'spec/satellite/parent/ownership.mu', line: 189, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 170 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 16, column: 5, text: 'transitionalSet := if transitionalSet == {} then survivors else transitionalSet & survivors', field: 'alike' },
+  /* 171 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 17, column: 5, text: 'part := first(transitionalSet)', field: 'part' },
+  /* 172 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 18, column: 5, text: 'inTransitional := true', field: 'ending' },
+  /* 173 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 21, column: 24, text: 'straggling := now', field: 'straggling' },
+  /* 174 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 25, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 175 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 26, column: 5, text: 'members := all', field: 'members' },
+  /* 176 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 27, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 177 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 28, column: 5, text: 'inTransitional := false', field: 'ending' },
+  /* 178 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 29, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 179 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 51, column: 10, text: 'done == ring', reason: 'the message belongs to an earlier ring' },
+  /* 180 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 52, column: 5, text: 'round := 0', field: 'round' },
+  /* 181 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 74, column: 5, text: 'blockingVotes := min(needed, expected - needed + 1)', field: 'blockingVotes' },
+  /* 182 */ { kind: 'when', file: 'spec/satellite/parent/sync.mu', line: 75, column: 10, text: 'now != quorate', reason: 'the quorum state is unchanged' },
+  /* 183 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 76, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 184 */ { kind: 'if', file: 'spec/satellite/parent/sync.mu', line: 77, column: 8, text: 'reportedParents is Some(_)' },
+  /* 185 */ { kind: 'assign', file: 'spec/satellite/parent/sync.mu', line: 237, column: 5, text: 'known := { s: k with { tried: {}, processes: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 186 */ { kind: 'when', file, line: 217, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 187 */ { kind: 'assign', file, line: 218, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 188 */ { kind: 'when', file, line: 221, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'the report belongs to an earlier round, or is not needed' },
+  /* 189 */ { kind: 'if', file, line: 223, column: 12, text: 'reports == {}' },
+  /* 190 */ { kind: 'assign', file, line: 224, column: 11, text: 'awaited := if summary.parents == {} then members else members & summary.parents', field: 'awaited' },
+  /* 191 */ { kind: 'assign', file, line: 226, column: 9, text: 'reports[from] := summary', field: 'reports' },
+  /* 192 */ { kind: 'when', file, line: 230, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'the message belongs to an earlier round' },
+  /* 193 */ { kind: 'assign', file, line: 231, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 194 */ { kind: 'if', file, line: 232, column: 12, text: 'complete' },
+  /* 195 */ { kind: 'when', file, line: 241, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 196 */ { kind: 'assign', file, line: 242, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 197 */ { kind: 'if', file, line: 247, column: 12, text: 'quorum()' },
+  /* 198 */ { kind: 'when', file, line: 256, column: 10, text: 'not uneven()', reason: 'the message belongs to an earlier ring' },
+  /* 199 */ { kind: 'assign', file, line: 257, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 200 */ { kind: 'assign', file, line: 258, column: 5, text: 'at := here()', field: 'at' },
+  /* 201 */ { kind: 'where', file, line: 262, column: 39, text: 'ownerOf(s) == Claimed(parent: from, epoch: epoch)' },
+  /* 202 */ { kind: 'where', file, line: 268, column: 30, text: 'isOwner(from, s, epoch)' },
+  /* 203 */ { kind: 'if', file, line: 269, column: 12, text: 'ownerOf(s) is Held(_, _)' },
+  /* 204 */ { kind: 'assign', file, line: 270, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 205 */ { kind: 'where', file, line: 274, column: 41, text: 'isOwner(from, s, epoch)' },
+  /* 206 */ { kind: 'assign', file, line: 276, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 207 */ { kind: 'where', file, line: 280, column: 46, text: 'isOwner(from, s, epoch) and part == None' },
+  /* 208 */ { kind: 'if', file, line: 284, column: 12, text: 'from == self' },
+  /* 209 */ { kind: 'if', file, line: 290, column: 12, text: 'from == self' },
+  /* 210 */ { kind: 'if', file, line: 297, column: 12, text: 'not quorum()' },
+  /* 211 */ { kind: 'if', file, line: 302, column: 8, text: 'intact and content != RestartSync' },
+  /* 212 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 61, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 213 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 63, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 214 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 64, column: 8, text: 'uneven()' },
+  /* 215 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 69, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 216 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 70, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 217 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 80, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 218 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 82, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 219 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 84, column: 10, text: 'not recipients subset members', reason: 'no satellite is a recipient' },
+  /* 220 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 85, column: 8, text: 'uneven()' },
+  /* 221 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 94, column: 10, text: 'from in members', reason: 'a satellite\'s message is logged when it is applied' },
+  /* 222 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 96, column: 10, text: 'isRelayed(payload)', reason: 'the payload is not relayed to satellites' },
+  /* 223 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 8, text: 'not uneven()' },
+  /* 224 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 97, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 225 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 99, column: 10, text: 'reachesSatellite(payload, from)', reason: 'no satellite is a recipient' },
+  /* 226 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 133, column: 10, text: 'service == 2', reason: 'another service is synchronising' },
+  /* 227 */ { kind: 'if', file: 'spec/satellite/parent/replay-buffer.mu', line: 135, column: 10, text: 'k.processes != {}' },
+  /* 228 */ { kind: 'when', file: 'spec/satellite/parent/replay-buffer.mu', line: 141, column: 10, text: 'service == 2', reason: 'another service has synchronised' },
+  /* 229 */ { kind: 'assign', file: 'spec/satellite/parent/replay-buffer.mu', line: 143, column: 26, text: 'directory := withProcesses(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 230 */ { kind: 'if', file: 'spec/satellite/parent/commands.mu', line: 19, column: 8, text: 'reportedParents != Some(config.parents)' },
+  /* 231 */ { kind: 'assign', file: 'spec/satellite/parent/commands.mu', line: 65, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 232 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 11, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'no handshake with the satellite is in progress' },
+  /* 233 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 12, column: 5, text: 'sessions[peer].outbox := Some(outbox)', field: 'sessions' },
+  /* 234 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 19, column: 10, text: 'get(sessions, peer) is Some(session) and session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
+  /* 235 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 19, column: 51, text: 'session.outbox is Some(outbox)', reason: 'no handshake with the satellite is in progress' },
+  /* 236 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 22, column: 10, text: 'k.firstEpoch != Some(outbox.firstEpoch) or outbox.acknowledged > k.deliveredUpTo', reason: 'the table counts the satellite\'s messages' },
+  /* 237 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 24, column: 5, text: 'sessions[peer].outbox := Some(outbox with { acknowledged: upTo })', field: 'sessions' },
+  /* 238 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 10, text: 'get(sessions, peer) is Some(session) and session.epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 239 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 29, column: 51, text: 'session.epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 240 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 31, column: 10, text: 'session.outbox is Some(outbox)', reason: 'the satellite has not reported its outbox' },
+  /* 241 */ { kind: 'assign', file: 'spec/satellite/parent/sessions.mu', line: 32, column: 5, text: 'sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }', field: 'sessions' },
+  /* 242 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 38, column: 10, text: 'isRelayed(numbered.payload)', reason: 'satellites may not send this payload' },
+  /* 243 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 39, column: 10, text: 'get(sessions, peer) is Some(session) and session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 244 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 39, column: 51, text: 'session.incarnation > 0', reason: 'the satellite has no session, or has not reported its incarnation' },
+  /* 245 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 52, column: 10, text: 'get(sessions, peer) == None or sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
+  /* 246 */ { kind: 'when', file: 'spec/satellite/parent/sessions.mu', line: 60, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].epoch == epoch', reason: 'the message belongs to an earlier session' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2966,7 +2863,6 @@ const rules: Rules<ParentConfig, ParentState> = {
       durable: false,
     },
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: SyncReportShape }, durable: false },
-    { name: 'older', source: 'legacyParents', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'at', shape: SequenceNumberShape, durable: false },
     { name: 'membersAt', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'intact', shape: { kind: 'bool' }, durable: false },
@@ -2987,7 +2883,6 @@ const rules: Rules<ParentConfig, ParentState> = {
     { name: 'unlisted', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'sessions', shape: { kind: 'map', key: { kind: 'node' }, of: SessionShape }, durable: false },
     { name: 'open', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'stamping', source: 'acceptsIds', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'parting', source: 'handingOver', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'news', source: 'replayBuffer', shape: { kind: 'list', of: EntryShape }, durable: false },
     { name: 'weight', shape: { kind: 'int' }, durable: false },
@@ -3046,7 +2941,6 @@ export const Parent: Machine<ParentConfig, ParentState, {
     | ParentMulticast
     | Adopted
     | Deliver
-    | OlderParent
     | SatellitesSteered
     | Unlinked
     | Linked
@@ -3108,7 +3002,6 @@ export const Parent: Machine<ParentConfig, ParentState, {
     ParentMulticastShape,
     AdoptedShape,
     DeliverShape,
-    OlderParentShape,
     SatellitesSteeredShape,
     UnlinkedShape,
     LinkedShape,

@@ -161,23 +161,19 @@ export type Release = Rec & { readonly kind: 'Release' }
 /** To the parent: a message to multicast. */
 export type Upstream = Rec & { readonly kind: 'Up'; /** numbered */ readonly saying: NumberedMessage }
 
-/**
- * To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier versions do not send it.
- */
+/** To the parent, before `Welcome`: the state of the satellite's outgoing messages. */
 export type OutboxReport = Rec & { readonly kind: 'Owes'; /** outbox */ readonly debt: OutboxState }
 
 /**
  * To the parent, after `OutboxReport`: the unacknowledged messages up to this number were sent in an earlier session, so they may have
- * been delivered. Earlier versions do not send it.
+ * been delivered.
  */
 export type SentEarlier = Rec & { readonly kind: 'SentEarlier'; readonly upTo: number }
 
 /** To the parent: the satellite is shutting down. */
 export type Leaving = Rec & { readonly kind: 'Leaving' }
 
-/**
- * From the parent: `Downstream` with a `MessageId`, used if both the sending and the receiving satellite have sent `OutboxReport`.
- */
+/** From the parent: `Downstream` with a `MessageId`, for a message that a satellite has sent. */
 export type Relayed = Rec & {
   readonly kind: 'Relayed'
   /** sequence */ readonly place: SequenceNumber
@@ -247,12 +243,6 @@ export type Unlinked = Rec & { readonly kind: 'Unlinked'; readonly satellite: No
 
 /** A ring member has this satellite's node id, so the satellite is not adopted. */
 export type SatelliteIdTaken = Rec & { readonly kind: 'SatelliteIdTaken'; readonly satellite: NodeId }
-
-/**
- * The ring member `node` uses an earlier protocol between parents. It is told that there is no quorum, so that it releases its
- * satellites.
- */
-export type OlderParent = Rec & { readonly kind: 'OlderParent'; readonly node: NodeId }
 
 /**
  * From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
@@ -534,13 +524,6 @@ export const SatelliteIdTakenShape: RecordShape = {
   fields: [{ name: 'satellite', shape: { kind: 'node' } }],
 }
 
-export const OlderParentShape: RecordShape = {
-  kind: 'record',
-  name: 'OlderParent',
-  tag: true,
-  fields: [{ name: 'node', shape: { kind: 'node' } }],
-}
-
 export const SatellitesReloadedShape: RecordShape = {
   kind: 'record',
   name: 'SatellitesReloaded',
@@ -799,7 +782,7 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
 
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(10, int(state.life + 1, '220:29'))
+  state.life = x.wrote(10, int(state.life + 1, '217:29'))
 }
 
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
@@ -818,7 +801,7 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
     x.become(16, 'Bound')
     const acknowledged: number = size(state.owed) === 0
       ? state.count
-      : int(itemAt(state.owed, 0, '233:58').number - 1, '233:58')
+      : int(itemAt(state.owed, 0, '230:58').number - 1, '230:58')
     const changes = new List<NumberedMessage>(state.owed.items.filter(s => isJoinOrLeave(s.payload)))
     state.born = x.wrote(17, state.born ?? theirs)
     x.send(
@@ -994,7 +977,7 @@ function reportQuorum(x: SatelliteWork, quorate: boolean): void {
  */
 function enqueue(x: SatelliteWork, payload: Payload): void {
   const { state } = x
-  state.count = x.wrote(3, int(state.count + 1, '303:14'))
+  state.count = x.wrote(3, int(state.count + 1, '300:14'))
   const numbered = NumberedMessage$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(4, append(state.owed, numbered))
   sendUpstream(x, numbered)
@@ -1028,49 +1011,49 @@ const settings: Settings<SatelliteConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 262, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 263, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'if', file, line: 266, column: 8, text: 'armed(leaveTimeout)' },
-  /* 3 */ { kind: 'assign', file, line: 303, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 4 */ { kind: 'assign', file, line: 305, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
-  /* 5 */ { kind: 'when', file, line: 311, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 6 */ { kind: 'when', file, line: 311, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 7 */ { kind: 'assign', file, line: 313, column: 5, text: 'sentUpTo := max(sentUpTo, numbered.number)', field: 'sentUpTo' },
-  /* 8 */ { kind: 'assign', file, line: 342, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
-  /* 9 */ { kind: 'assign', file, line: 343, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
-  /* 10 */ { kind: 'assign', file, line: 220, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
-  /* 11 */ { kind: 'if', file, line: 225, column: 8, text: 'precedes(reached, theirs) and not leaving' },
-  /* 12 */ { kind: 'if', file, line: 227, column: 10, text: 'other != None' },
-  /* 13 */ { kind: 'assign', file, line: 228, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
-  /* 14 */ { kind: 'if', file, line: 230, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 15 */ { kind: 'assign', file, line: 231, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 16 */ { kind: 'assign', file, line: 232, column: 7, text: 'become Bound', field: 'phase' },
-  /* 17 */ { kind: 'assign', file, line: 235, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
-  /* 18 */ { kind: 'if', file, line: 239, column: 10, text: 'sentUpTo > acknowledged' },
-  /* 19 */ { kind: 'if', file, line: 244, column: 10, text: 'other == None and not leaving' },
-  /* 20 */ { kind: 'when', file, line: 250, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 21 */ { kind: 'when', file, line: 255, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 22 */ { kind: 'when', file, line: 273, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
-  /* 23 */ { kind: 'assign', file, line: 274, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 24 */ { kind: 'when', file, line: 319, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 25 */ { kind: 'assign', file, line: 320, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 26 */ { kind: 'if', file, line: 322, column: 8, text: 'from == self' },
-  /* 27 */ { kind: 'when', file, line: 326, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 28 */ { kind: 'assign', file, line: 327, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 29 */ { kind: 'if', file, line: 330, column: 8, text: 'isDuplicate(get(deliveredIds, from), messageId, payload)' },
-  /* 30 */ { kind: 'assign', file, line: 334, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
-  /* 31 */ { kind: 'if', file, line: 335, column: 8, text: 'from == self' },
-  /* 32 */ { kind: 'when', file, line: 347, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 33 */ { kind: 'assign', file, line: 348, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 34 */ { kind: 'when', file, line: 354, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 35 */ { kind: 'assign', file, line: 355, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 36 */ { kind: 'if', file, line: 356, column: 8, text: 'gap' },
-  /* 37 */ { kind: 'if', file, line: 359, column: 10, text: 'numbered.number <= deliveredUpTo' },
-  /* 38 */ { kind: 'if', file, line: 362, column: 12, text: 'gap' },
-  /* 39 */ { kind: 'if', file, line: 367, column: 8, text: 'fresh' },
-  /* 40 */ { kind: 'assign', file, line: 371, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 41 */ { kind: 'assign', file, line: 372, column: 5, text: 'members := all', field: 'members' },
-  /* 42 */ { kind: 'if', file, line: 376, column: 8, text: 'fresh' },
+  /* 0 */ { kind: 'assign', file, line: 259, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 260, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'if', file, line: 263, column: 8, text: 'armed(leaveTimeout)' },
+  /* 3 */ { kind: 'assign', file, line: 300, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 4 */ { kind: 'assign', file, line: 302, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
+  /* 5 */ { kind: 'when', file, line: 308, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 6 */ { kind: 'when', file, line: 308, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 7 */ { kind: 'assign', file, line: 310, column: 5, text: 'sentUpTo := max(sentUpTo, numbered.number)', field: 'sentUpTo' },
+  /* 8 */ { kind: 'assign', file, line: 339, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
+  /* 9 */ { kind: 'assign', file, line: 340, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
+  /* 10 */ { kind: 'assign', file, line: 217, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
+  /* 11 */ { kind: 'if', file, line: 222, column: 8, text: 'precedes(reached, theirs) and not leaving' },
+  /* 12 */ { kind: 'if', file, line: 224, column: 10, text: 'other != None' },
+  /* 13 */ { kind: 'assign', file, line: 225, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
+  /* 14 */ { kind: 'if', file, line: 227, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 15 */ { kind: 'assign', file, line: 228, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 16 */ { kind: 'assign', file, line: 229, column: 7, text: 'become Bound', field: 'phase' },
+  /* 17 */ { kind: 'assign', file, line: 232, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
+  /* 18 */ { kind: 'if', file, line: 236, column: 10, text: 'sentUpTo > acknowledged' },
+  /* 19 */ { kind: 'if', file, line: 241, column: 10, text: 'other == None and not leaving' },
+  /* 20 */ { kind: 'when', file, line: 247, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 21 */ { kind: 'when', file, line: 252, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 22 */ { kind: 'when', file, line: 270, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
+  /* 23 */ { kind: 'assign', file, line: 271, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 24 */ { kind: 'when', file, line: 316, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 25 */ { kind: 'assign', file, line: 317, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 26 */ { kind: 'if', file, line: 319, column: 8, text: 'from == self' },
+  /* 27 */ { kind: 'when', file, line: 323, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 28 */ { kind: 'assign', file, line: 324, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 29 */ { kind: 'if', file, line: 327, column: 8, text: 'isDuplicate(get(deliveredIds, from), messageId, payload)' },
+  /* 30 */ { kind: 'assign', file, line: 331, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
+  /* 31 */ { kind: 'if', file, line: 332, column: 8, text: 'from == self' },
+  /* 32 */ { kind: 'when', file, line: 344, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 33 */ { kind: 'assign', file, line: 345, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 34 */ { kind: 'when', file, line: 351, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 35 */ { kind: 'assign', file, line: 352, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 36 */ { kind: 'if', file, line: 353, column: 8, text: 'gap' },
+  /* 37 */ { kind: 'if', file, line: 356, column: 10, text: 'numbered.number <= deliveredUpTo' },
+  /* 38 */ { kind: 'if', file, line: 359, column: 12, text: 'gap' },
+  /* 39 */ { kind: 'if', file, line: 364, column: 8, text: 'fresh' },
+  /* 40 */ { kind: 'assign', file, line: 368, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 41 */ { kind: 'assign', file, line: 369, column: 5, text: 'members := all', field: 'members' },
+  /* 42 */ { kind: 'if', file, line: 373, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {

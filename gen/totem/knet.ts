@@ -14,7 +14,6 @@ import {
   get,
   has,
   includes,
-  intersect,
   keepPairs,
   keysOf,
   mapValues,
@@ -85,17 +84,10 @@ export type LinkMode = 'Passive' | 'Active' | 'RoundRobin'
 /** The reason for discarding a frame. */
 export type Discard = 'Duplicate' | 'StalePong' | 'Unreachable'
 
-/**
- * Down: send a message to these peers. `Carry` answers with its sequence number, its paths and the peers that need udpu instead.
- */
+/** Down: send a message to these peers. `Carry` answers with its sequence number and its paths. */
 export type Submit = Rec & { readonly kind: 'Submit'; readonly receivers: SortedSet<NodeId> }
 
-export type Carry = Rec & {
-  readonly kind: 'Carry'
-  readonly seq: number
-  readonly paths: List<Path>
-  readonly overUdpu: SortedSet<NodeId>
-}
+export type Carry = Rec & { readonly kind: 'Carry'; readonly seq: number; readonly paths: List<Path> }
 
 /** Up: a whole message. It is `Accepted` or `Discarded`. */
 export type GotData = Rec & { readonly kind: 'GotData'; readonly path: Path; readonly seq: number }
@@ -103,11 +95,6 @@ export type GotData = Rec & { readonly kind: 'GotData'; readonly path: Path; rea
 export type Accepted = Rec & { readonly kind: 'Accepted' }
 
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly reason: Discard }
-
-/**
- * Up: a udpu message, which has no knet frame. Earlier releases of Muster send these regardless of their configuration.
- */
-export type GotUdpu = Rec & { readonly kind: 'GotUdpu'; readonly peer: NodeId }
 
 /**
  * `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
@@ -238,11 +225,7 @@ export const CarryShape: RecordShape = {
   kind: 'record',
   name: 'Carry',
   tag: true,
-  fields: [
-    { name: 'seq', shape: { kind: 'int' } },
-    { name: 'paths', shape: { kind: 'list', of: PathShape } },
-    { name: 'overUdpu', shape: { kind: 'set', of: { kind: 'node' } } },
-  ],
+  fields: [{ name: 'seq', shape: { kind: 'int' } }, { name: 'paths', shape: { kind: 'list', of: PathShape } }],
 }
 
 export const GotDataShape: RecordShape = {
@@ -259,13 +242,6 @@ export const DiscardedShape: RecordShape = {
   name: 'Discarded',
   tag: true,
   fields: [{ name: 'reason', shape: DiscardShape }],
-}
-
-export const GotUdpuShape: RecordShape = {
-  kind: 'record',
-  name: 'GotUdpu',
-  tag: true,
-  fields: [{ name: 'peer', shape: { kind: 'node' } }],
 }
 
 export const SendPingShape: RecordShape = {
@@ -432,7 +408,7 @@ const Health$ = maker<Health>('pongs', 'answered', 'misses')
 const SendPong$ = maker<SendPong>('kind', 'path', 'stamp')
 const Renumbered$ = maker<Renumbered>('kind', 'peer')
 const Heartbeat$ = maker<Heartbeat>('stamp', 'seq')
-const Carry$ = maker<Carry>('kind', 'seq', 'paths', 'overUdpu')
+const Carry$ = maker<Carry>('kind', 'seq', 'paths')
 const Accepted$ = maker<Accepted>('kind')
 const SendPing$ = maker<SendPing>('kind', 'path', 'stamp', 'seq', 'timed')
 const LinkUp$ = maker<LinkUp>('kind', 'path')
@@ -452,8 +428,8 @@ export const mostGaps: number = 64
 /** How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind. */
 export function ahead(seq: number, base: number, numbers: number): number {
   return int(
-    mod(int(int(seq - base, '66:53') + div(numbers, 2, '66:66'), '66:53'), numbers, '66:52') - div(numbers, 2, '66:95'),
-    '66:52',
+    mod(int(int(seq - base, '64:53') + div(numbers, 2, '64:66'), '64:53'), numbers, '64:52') - div(numbers, 2, '64:95'),
+    '64:52',
   )
 }
 
@@ -462,33 +438,33 @@ export function isNew(seen: Seen, n: number): boolean {
 }
 
 export function newestGaps(gaps: List<Gap>): List<Gap> {
-  return size(gaps) > int(2 * mostGaps, '71:19') ? drop(gaps, int(size(gaps) - mostGaps, '71:48')) : gaps
+  return size(gaps) > int(2 * mostGaps, '69:19') ? drop(gaps, int(size(gaps) - mostGaps, '69:48')) : gaps
 }
 
 /** Advances the window to `n`, and records all numbers passed as a gap. */
 export function withGapUpTo(seen: Seen, n: number): Seen {
   return Seen$({
     newest: n,
-    gaps: newestGaps(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '74:99'), high: n }))),
+    gaps: newestGaps(append(seen.gaps, Gap$({ low: int(seen.newest + 1, '72:99'), high: n }))),
   })
 }
 
 /** Records the receipt of the new number `n`. */
 export function withReceived(seen: Seen, n: number): Seen {
-  if (n === int(seen.newest + 1, '78:11')) {
+  if (n === int(seen.newest + 1, '76:11')) {
     return alter(seen, { newest: n })
   }
   if (n > seen.newest) {
-    return alter(withGapUpTo(seen, int(n - 1, '79:49')), { newest: n })
+    return alter(withGapUpTo(seen, int(n - 1, '77:49')), { newest: n })
   }
   const below = new List<Gap>(
     seen.gaps.items.filter(gap => gap.low < n).map(
-      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '80:43')) })
+      gap => Gap$({ low: gap.low, high: Math.min(gap.high, int(n - 1, '78:43')) })
     ),
   )
   const above = new List<Gap>(
     seen.gaps.items.filter(gap2 => gap2.high > n).map(
-      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '81:33')), high: gap2.high })
+      gap2 => Gap$({ low: Math.max(gap2.low, int(n + 1, '79:33')), high: gap2.high })
     ),
   )
   return alter(seen, { gaps: newestGaps(concat(below, above)) })
@@ -526,7 +502,6 @@ export interface LinksState {
   readonly windows: SortedMap<NodeId, Seen>
   /** By peer whose latest ping was behind its messages: the newest message when its pings fell behind. */
   readonly overtaking: SortedMap<NodeId, number>
-  readonly udpu: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -562,7 +537,6 @@ function freshOfLinks({ config }: LinksGiven): LinksState {
     heard: emptyMap<NodeId, Heartbeat>(),
     windows: emptyMap<NodeId, Seen>(),
     overtaking: emptyMap<NodeId, number>(),
-    udpu: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -578,7 +552,6 @@ function copyOfLinks(state: LinksState): Open<LinksState> {
     heard: state.heard,
     windows: state.windows,
     overtaking: state.overtaking,
-    udpu: state.udpu,
     armed: state.armed,
   }
 }
@@ -596,13 +569,12 @@ function reactOfLinks(name: string): Reaction<LinksWork> {
     .with('reordering', () => ignoring('the timer is only read with armed()'))
     .with('Submit', () => (x, { body }) => onSubmit(x, body as Submit))
     .with('GotData', () => (x, { body }) => onGotData(x, body as GotData))
-    .with('GotUdpu', () => (x, { body }) => onGotUdpu(x, body as GotUdpu))
     .otherwise(() => ignoring('not handled here'))
 }
 
 function onStart(x: LinksWork): void {
   const { config, state } = x
-  state.born = x.wrote(7, state.clock)
+  state.born = x.wrote(6, state.clock)
   for (const link of keysOf(config.links).items) {
     heartbeat(x, link)
   }
@@ -610,23 +582,22 @@ function onStart(x: LinksWork): void {
 
 function onBeat(x: LinksWork, { link }: Beat): void {
   const { config } = x
-  if (!x.asked(8, has(config.links, link))) return x.refuse(8) // the link was removed
+  if (!x.asked(7, has(config.links, link))) return x.refuse(7) // the link was removed
   heartbeat(x, link)
 }
 
 /** A removed link is no longer pinged, so no timeout would take it down. This handler does. */
 function onRelinked(x: LinksWork): void {
   const { config, state } = x
-  state.health = x.wrote(9, keepPairs(state.health, (path, known) => isConfigured(x, path)))
+  state.health = x.wrote(8, keepPairs(state.health, (path, known) => isConfigured(x, path)))
   for (const [peer, links] of pairs(state.usable)) {
     for (const link of links.items) {
-      if (x.asked(10, !isConfigured(x, Path$({ peer, link })))) {
+      if (x.asked(9, !isConfigured(x, Path$({ peer, link })))) {
         markDown(x, Path$({ peer, link }))
       }
     }
   }
-  state.usable = x.wrote(11, mapValues(state.usable, links2 => ranked(x, links2)))
-  state.udpu = x.wrote(12, intersect(state.udpu, config.peers))
+  state.usable = x.wrote(10, mapValues(state.usable, links2 => ranked(x, links2)))
   for (const link2 of keysOf(config.links).items) {
     heartbeat(x, link2)
   }
@@ -635,20 +606,20 @@ function onRelinked(x: LinksWork): void {
 function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
   const { config, state } = x
   const before2 = healthOf(x, path)
-  if (x.asked(13, stamp <= before2.answered || stamp > state.clock)) {
+  if (x.asked(11, stamp <= before2.answered || stamp > state.clock)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'StalePong' }))
   } else {
-    const enough = int(valueAt(config.links, path.link, '189:20').pongCount + 1, '189:20')
+    const enough = int(valueAt(config.links, path.link, '185:20').pongCount + 1, '185:20')
     state.health = x.wrote(
-      14,
+      12,
       put(
         state.health,
         path,
-        Health$({ pongs: Math.min(int(before2.pongs + 1, '190:41'), enough), answered: stamp, misses: 0 }),
+        Health$({ pongs: Math.min(int(before2.pongs + 1, '186:41'), enough), answered: stamp, misses: 0 }),
       ),
     )
     x.cancel(pong(path))
-    if (x.asked(15, valueAt(state.health, path, '192:10').pongs === enough)) {
+    if (x.asked(13, valueAt(state.health, path, '188:10').pongs === enough)) {
       markUp(x, path)
     }
   }
@@ -656,20 +627,20 @@ function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
 
 function onPong(x: LinksWork, { path }: Pong): void {
   const { config, state } = x
-  if (!x.asked(16, isConfigured(x, path))) return x.refuse(16) // the link or the peer was removed
-  const misses = int(healthOf(x, path).misses + 1, '198:18')
+  if (!x.asked(14, isConfigured(x, path))) return x.refuse(14) // the link or the peer was removed
+  const misses = int(healthOf(x, path).misses + 1, '194:18')
   const allowed: number = same(linksTo(x, path.peer), List.of<number>(path.link))
-    ? int(config.tries * config.lastChance, '199:61')
+    ? int(config.tries * config.lastChance, '195:61')
     : config.tries
-  if (x.asked(17, misses < allowed)) {
-    state.health = x.wrote(18, put(state.health, path, alter(healthOf(x, path), { misses })))
-    if (x.asked(19, isUp(x, path))) {
+  if (x.asked(15, misses < allowed)) {
+    state.health = x.wrote(16, put(state.health, path, alter(healthOf(x, path), { misses })))
+    if (x.asked(17, isUp(x, path))) {
       ping(x, path, true)
     } else {
-      x.arm(pong(path), delay(pongTimeout(x, valueAt(config.links, path.link, '205:40')), '205:9'))
+      x.arm(pong(path), delay(pongTimeout(x, valueAt(config.links, path.link, '201:40')), '201:9'))
     }
   } else {
-    state.health = x.wrote(20, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
+    state.health = x.wrote(18, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
     markDown(x, path)
   }
 }
@@ -680,46 +651,46 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   const peer = path.peer
   // the ping is older than the peer's last one
   if (!x.asked(
-    21,
-    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '228:44').stamp,
-  )) return x.refuse(21)
-  if (x.asked(22, hasRestarted(x, peer, theirs))) {
-    state.windows = x.wrote(23, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
+    19,
+    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '223:44').stamp,
+  )) return x.refuse(19)
+  if (x.asked(20, hasRestarted(x, peer, theirs))) {
+    state.windows = x.wrote(21, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
     x.emit(Renumbered$({ kind: 'Renumbered', peer }))
-  } else if (x.asked(24, lead(x, peer, theirs) >= config.stride)) {
+  } else if (x.asked(22, lead(x, peer, theirs) >= config.stride)) {
     state.windows = x.wrote(
-      25,
+      23,
       put(
         state.windows,
         peer,
         withGapUpTo(
-          valueAt(state.windows, peer, '233:36'),
-          int(valueAt(state.windows, peer, '233:51').newest + lead(x, peer, theirs), '233:51'),
+          valueAt(state.windows, peer, '228:36'),
+          int(valueAt(state.windows, peer, '228:51').newest + lead(x, peer, theirs), '228:51'),
         ),
       ),
     )
   }
-  if (x.asked(26, lead(x, peer, theirs) >= 0)) {
-    state.overtaking = x.wrote(27, dropKeys(state.overtaking, setOf<NodeId>([peer])))
+  if (x.asked(24, lead(x, peer, theirs) >= 0)) {
+    state.overtaking = x.wrote(25, dropKeys(state.overtaking, setOf<NodeId>([peer])))
     x.cancel(reordering(peer))
-  } else if (x.asked(28, !isStillBehind(x, peer, theirs))) {
-    state.overtaking = x.wrote(29, put(state.overtaking, peer, valueAt(state.windows, peer, '239:27').newest))
+  } else if (x.asked(26, !isStillBehind(x, peer, theirs))) {
+    state.overtaking = x.wrote(27, put(state.overtaking, peer, valueAt(state.windows, peer, '234:27').newest))
     x.arm(
       reordering(peer),
       delay(
         div(
-          min(new List<number>(valuesOf(config.links).items.map(options => options.interval)), '136:34'),
+          min(new List<number>(valuesOf(config.links).items.map(options => options.interval)), '133:34'),
           2,
-          '136:34',
+          '133:34',
         ),
-        '240:7',
+        '235:7',
       ),
     )
   }
-  state.heard = x.wrote(30, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
+  state.heard = x.wrote(28, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
   x.arm(
     trust(peer),
-    delay(int(2 * maxOf(valuesOf(config.links).items, options2 => options2.timeout, [], '134:33'), '134:29'), '243:5'),
+    delay(int(2 * maxOf(valuesOf(config.links).items, options2 => options2.timeout, [], '131:33'), '131:29'), '238:5'),
   )
 }
 
@@ -729,19 +700,19 @@ function onSubmit(x: LinksWork, { receivers }: Submit): void {
   for (const peer of receivers.items) {
     const links = linksTo(x, peer)
     for (const link of links.items) {
-      if (x.asked(31, config.mode === 'Active' || link === itemAt(links, 0, '268:45'))) {
+      if (x.asked(29, config.mode === 'Active' || link === itemAt(links, 0, '263:45'))) {
         paths = append(paths, Path$({ peer, link }))
       }
     }
-    if (x.asked(32, config.mode === 'RoundRobin' && size(links) > 1)) {
-      state.usable = x.wrote(33, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '271:48'))))
+    if (x.asked(30, config.mode === 'RoundRobin' && size(links) > 1)) {
+      state.usable = x.wrote(31, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '266:48'))))
     }
   }
-  if (x.asked(34, size(paths) !== 0)) {
-    state.seq = x.wrote(35, int(mod(state.seq, int(config.numbers - 1, '275:38'), '275:29') + 1, '275:29'))
+  if (x.asked(32, size(paths) !== 0)) {
+    state.seq = x.wrote(33, int(mod(state.seq, int(config.numbers - 1, '270:38'), '270:29') + 1, '270:29'))
   }
-  x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths, overUdpu: intersect(state.udpu, receivers) }))
-  if (x.asked(36, size(paths) !== 0 && mod(state.seq, config.stride, '277:24') === 0)) {
+  x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths }))
+  if (x.asked(34, size(paths) !== 0 && mod(state.seq, config.stride, '272:24') === 0)) {
     for (const link2 of keysOf(config.links).items) {
       pingAll(x, link2, false)
     }
@@ -751,23 +722,23 @@ function onSubmit(x: LinksWork, { receivers }: Submit): void {
 function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   const { config, state } = x
   const peer = path.peer
-  if (x.asked(37, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
+  if (x.asked(35, size(linksTo(x, peer)) === 0 && healthOf(x, path).pongs === 0)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'Unreachable' }))
   } else {
-    if (x.asked(38, !has(state.windows, peer))) {
+    if (x.asked(36, !has(state.windows, peer))) {
       state.windows = x.wrote(
-        39,
+        37,
         put(
           state.windows,
           peer,
-          withGapUpTo(Seen$({ newest: int(theirs - config.stride, '288:51'), gaps: List.of<Gap>() }), theirs),
+          withGapUpTo(Seen$({ newest: int(theirs - config.stride, '283:51'), gaps: List.of<Gap>() }), theirs),
         ),
       )
     }
-    const n = int(valueAt(state.windows, peer, '290:15').newest + lead(x, peer, theirs), '290:15')
-    if (x.asked(40, isNew(valueAt(state.windows, peer, '291:16'), n))) {
-      state.windows = x.wrote(41, put(state.windows, peer, withReceived(valueAt(state.windows, peer, '292:39'), n)))
-      if (x.asked(42, size(linksTo(x, peer)) === 0)) {
+    const n = int(valueAt(state.windows, peer, '285:15').newest + lead(x, peer, theirs), '285:15')
+    if (x.asked(38, isNew(valueAt(state.windows, peer, '286:16'), n))) {
+      state.windows = x.wrote(39, put(state.windows, peer, withReceived(valueAt(state.windows, peer, '287:39'), n)))
+      if (x.asked(40, size(linksTo(x, peer)) === 0)) {
         markUp(x, path)
       }
       x.emit(Accepted$({ kind: 'Accepted' }))
@@ -777,20 +748,10 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   }
 }
 
-/**
- * A node uses udpu only towards a peer that used it first, because corosync would log each such datagram as an error.
- */
-function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
-  const { state } = x
-  if (!x.asked(43, size(linksTo(x, peer)) === 0)) return x.refuse(43) // the peer has a knet link that is up
-  state.udpu = x.wrote(44, union(state.udpu, setOf<NodeId>([peer])))
-  x.emit(Accepted$({ kind: 'Accepted' }))
-}
-
 function heartbeat(x: LinksWork, link: number): void {
   const { config } = x
   pingAll(x, link, true)
-  x.arm(beat(link), delay(valueAt(config.links, link, '159:24').interval, '159:5'))
+  x.arm(beat(link), delay(valueAt(config.links, link, '156:24').interval, '156:5'))
 }
 
 function pingAll(x: LinksWork, link: number, timed: boolean): void {
@@ -802,10 +763,10 @@ function pingAll(x: LinksWork, link: number, timed: boolean): void {
 
 function ping(x: LinksWork, path: Path, timed: boolean): void {
   const { config, state } = x
-  state.clock = x.wrote(0, int(state.clock + 1, '179:14'))
+  state.clock = x.wrote(0, int(state.clock + 1, '175:14'))
   x.emit(SendPing$({ kind: 'SendPing', path, stamp: state.clock, seq: state.seq, timed }))
   if (x.asked(1, !has(state.armed, pong(path)))) {
-    x.arm(pong(path), delay(pongTimeout(x, valueAt(config.links, path.link, '181:63')), '181:32'))
+    x.arm(pong(path), delay(pongTimeout(x, valueAt(config.links, path.link, '177:63')), '177:32'))
   }
 }
 
@@ -814,16 +775,15 @@ function markUp(x: LinksWork, path: Path): void {
   if (!x.asked(2, !isUp(x, path))) return // it is up already
   const key = path.peer
   state.usable = x.wrote(3, put(state.usable, key, ranked(x, append(linksTo(x, path.peer), path.link))))
-  state.udpu = x.wrote(4, without(state.udpu, setOf<NodeId>([path.peer])))
   x.emit(LinkUp$({ kind: 'LinkUp', path }))
 }
 
 function markDown(x: LinksWork, path: Path): void {
   const { state } = x
-  if (!x.asked(5, isUp(x, path))) return // it is down already
+  if (!x.asked(4, isUp(x, path))) return // it is down already
   const key = path.peer
   state.usable = x.wrote(
-    6,
+    5,
     put(state.usable, key, new List<number>(linksTo(x, path.peer).items.filter(link => link !== path.link))),
   )
   x.emit(LinkDown$({ kind: 'LinkDown', path }))
@@ -835,9 +795,9 @@ function markDown(x: LinksWork, path: Path): void {
  */
 function pongTimeout({ config }: LinksGiven, options: LinkOptions): number {
   return div(
-    Math.max(int(options.timeout - options.interval, '141:9'), div(options.timeout, 2, '141:45')),
+    Math.max(int(options.timeout - options.interval, '138:9'), div(options.timeout, 2, '138:45')),
     config.tries,
-    '141:5',
+    '138:5',
   )
 }
 
@@ -862,17 +822,17 @@ function ranked({ config }: LinksGiven, links: List<number>): List<number> {
   return new List<number>(
     sortBy(
       links.items,
-      link => [int(link - int(8 * valueAt(config.links, link, '147:82').priority, '147:78'), '147:71')],
+      link => [int(link - int(8 * valueAt(config.links, link, '144:82').priority, '144:78'), '144:71')],
     ),
   )
 }
 
 function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
-  return ahead(theirs, valueAt(state.windows, peer, '248:57').newest, config.numbers)
+  return ahead(theirs, valueAt(state.windows, peer, '243:57').newest, config.numbers)
 }
 
 function isStillBehind({ config, state }: LinksReading, peer: NodeId, theirs: number): boolean {
-  return has(state.overtaking, peer) && ahead(theirs, valueAt(state.overtaking, peer, '251:42'), config.numbers) < 0
+  return has(state.overtaking, peer) && ahead(theirs, valueAt(state.overtaking, peer, '246:42'), config.numbers) < 0
 }
 
 /**
@@ -890,7 +850,7 @@ function hasRestarted(x: LinksReading, peer: NodeId, theirs: number): boolean {
   if (!has(state.heard, peer)) {
     return false
   }
-  const before2 = valueAt(state.heard, peer, '259:18').seq
+  const before2 = valueAt(state.heard, peer, '254:18').seq
   return theirs === 0 ? before2 !== 0 : ahead(theirs, before2, config.numbers) < 0
 }
 
@@ -916,58 +876,54 @@ const settingsOfLinks: Settings<LinksConfig> = {
   requires: [
     { holds: ({ config }) => size(config.links) > 0, reason: 'there is no link' },
     {
-      holds: ({ config }) => int(2 * config.stride, '111:11') < config.numbers,
+      holds: ({ config }) => int(2 * config.stride, '109:11') < config.numbers,
       reason: 'stride must be less than half of the sequence number range',
     },
   ],
 }
 
 const sitesOfLinks: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 179, column: 5, text: 'clock := clock + 1', field: 'clock' },
-  /* 1 */ { kind: 'if', file, line: 181, column: 8, text: 'not armed(pong(path))' },
-  /* 2 */ { kind: 'when', file, line: 214, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
-  /* 3 */ { kind: 'assign', file, line: 215, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
-  /* 4 */ { kind: 'assign', file, line: 216, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
-  /* 5 */ { kind: 'when', file, line: 220, column: 10, text: 'isUp(path)', reason: 'it is down already' },
-  /* 6 */ { kind: 'assign', file, line: 221, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
-  /* 7 */ { kind: 'assign', file, line: 150, column: 5, text: 'startStamp := clock', field: 'born' },
-  /* 8 */ { kind: 'when', file, line: 154, column: 10, text: 'link in config.links', reason: 'the link was removed' },
-  /* 9 */ { kind: 'assign', file, line: 164, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
-  /* 10 */ { kind: 'if', file, line: 167, column: 12, text: 'not isConfigured(Path(peer, link))' },
-  /* 11 */ { kind: 'assign', file, line: 170, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
-  /* 12 */ { kind: 'assign', file, line: 171, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
-  /* 13 */ { kind: 'if', file, line: 186, column: 8, text: 'stamp <= before.answered or stamp > clock' },
-  /* 14 */ { kind: 'assign', file, line: 190, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
-  /* 15 */ { kind: 'if', file, line: 192, column: 10, text: 'health[path].pongs == enough' },
-  /* 16 */ { kind: 'when', file, line: 197, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
-  /* 17 */ { kind: 'if', file, line: 200, column: 8, text: 'misses < allowed' },
-  /* 18 */ { kind: 'assign', file, line: 201, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
-  /* 19 */ { kind: 'if', file, line: 202, column: 10, text: 'isUp(path)' },
-  /* 20 */ { kind: 'assign', file, line: 208, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
-  /* 21 */ { kind: 'when', file, line: 228, column: 10, text: 'not armed(trust(peer)) or stamp > lastPing[peer].stamp', reason: 'the ping is older than the peer\'s last one' },
-  /* 22 */ { kind: 'if', file, line: 229, column: 8, text: 'hasRestarted(peer, theirs)' },
-  /* 23 */ { kind: 'assign', file, line: 230, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
-  /* 24 */ { kind: 'if', file, line: 232, column: 15, text: 'lead(peer, theirs) >= config.stride' },
-  /* 25 */ { kind: 'assign', file, line: 233, column: 7, text: 'windows[peer] := withGapUpTo(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
-  /* 26 */ { kind: 'if', file, line: 235, column: 8, text: 'lead(peer, theirs) >= 0' },
-  /* 27 */ { kind: 'assign', file, line: 236, column: 7, text: 'overtaking := overtaking - { peer }', field: 'overtaking' },
-  /* 28 */ { kind: 'if', file, line: 238, column: 15, text: 'not isStillBehind(peer, theirs)' },
-  /* 29 */ { kind: 'assign', file, line: 239, column: 7, text: 'overtaking[peer] := windows[peer].newest', field: 'overtaking' },
-  /* 30 */ { kind: 'assign', file, line: 242, column: 5, text: 'lastPing[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
-  /* 31 */ { kind: 'if', file, line: 268, column: 12, text: 'config.mode == Active or link == links[0]' },
-  /* 32 */ { kind: 'if', file, line: 270, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
-  /* 33 */ { kind: 'assign', file, line: 271, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
-  /* 34 */ { kind: 'if', file, line: 275, column: 8, text: 'paths != []' },
-  /* 35 */ { kind: 'assign', file, line: 275, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
-  /* 36 */ { kind: 'if', file, line: 277, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
-  /* 37 */ { kind: 'if', file, line: 284, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
-  /* 38 */ { kind: 'if', file, line: 287, column: 10, text: 'peer not in windows' },
-  /* 39 */ { kind: 'assign', file, line: 288, column: 9, text: 'windows[peer] := withGapUpTo(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
-  /* 40 */ { kind: 'if', file, line: 291, column: 10, text: 'isNew(windows[peer], n)' },
-  /* 41 */ { kind: 'assign', file, line: 292, column: 9, text: 'windows[peer] := withReceived(windows[peer], n)', field: 'windows' },
-  /* 42 */ { kind: 'if', file, line: 294, column: 12, text: 'linksTo(peer) == []' },
-  /* 43 */ { kind: 'when', file, line: 304, column: 10, text: 'linksTo(peer) == []', reason: 'the peer has a knet link that is up' },
-  /* 44 */ { kind: 'assign', file, line: 305, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
+  /* 0 */ { kind: 'assign', file, line: 175, column: 5, text: 'clock := clock + 1', field: 'clock' },
+  /* 1 */ { kind: 'if', file, line: 177, column: 8, text: 'not armed(pong(path))' },
+  /* 2 */ { kind: 'when', file, line: 210, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
+  /* 3 */ { kind: 'assign', file, line: 211, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
+  /* 4 */ { kind: 'when', file, line: 215, column: 10, text: 'isUp(path)', reason: 'it is down already' },
+  /* 5 */ { kind: 'assign', file, line: 216, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
+  /* 6 */ { kind: 'assign', file, line: 147, column: 5, text: 'startStamp := clock', field: 'born' },
+  /* 7 */ { kind: 'when', file, line: 151, column: 10, text: 'link in config.links', reason: 'the link was removed' },
+  /* 8 */ { kind: 'assign', file, line: 161, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
+  /* 9 */ { kind: 'if', file, line: 164, column: 12, text: 'not isConfigured(Path(peer, link))' },
+  /* 10 */ { kind: 'assign', file, line: 167, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
+  /* 11 */ { kind: 'if', file, line: 182, column: 8, text: 'stamp <= before.answered or stamp > clock' },
+  /* 12 */ { kind: 'assign', file, line: 186, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
+  /* 13 */ { kind: 'if', file, line: 188, column: 10, text: 'health[path].pongs == enough' },
+  /* 14 */ { kind: 'when', file, line: 193, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
+  /* 15 */ { kind: 'if', file, line: 196, column: 8, text: 'misses < allowed' },
+  /* 16 */ { kind: 'assign', file, line: 197, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
+  /* 17 */ { kind: 'if', file, line: 198, column: 10, text: 'isUp(path)' },
+  /* 18 */ { kind: 'assign', file, line: 204, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
+  /* 19 */ { kind: 'when', file, line: 223, column: 10, text: 'not armed(trust(peer)) or stamp > lastPing[peer].stamp', reason: 'the ping is older than the peer\'s last one' },
+  /* 20 */ { kind: 'if', file, line: 224, column: 8, text: 'hasRestarted(peer, theirs)' },
+  /* 21 */ { kind: 'assign', file, line: 225, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
+  /* 22 */ { kind: 'if', file, line: 227, column: 15, text: 'lead(peer, theirs) >= config.stride' },
+  /* 23 */ { kind: 'assign', file, line: 228, column: 7, text: 'windows[peer] := withGapUpTo(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
+  /* 24 */ { kind: 'if', file, line: 230, column: 8, text: 'lead(peer, theirs) >= 0' },
+  /* 25 */ { kind: 'assign', file, line: 231, column: 7, text: 'overtaking := overtaking - { peer }', field: 'overtaking' },
+  /* 26 */ { kind: 'if', file, line: 233, column: 15, text: 'not isStillBehind(peer, theirs)' },
+  /* 27 */ { kind: 'assign', file, line: 234, column: 7, text: 'overtaking[peer] := windows[peer].newest', field: 'overtaking' },
+  /* 28 */ { kind: 'assign', file, line: 237, column: 5, text: 'lastPing[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
+  /* 29 */ { kind: 'if', file, line: 263, column: 12, text: 'config.mode == Active or link == links[0]' },
+  /* 30 */ { kind: 'if', file, line: 265, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
+  /* 31 */ { kind: 'assign', file, line: 266, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
+  /* 32 */ { kind: 'if', file, line: 270, column: 8, text: 'paths != []' },
+  /* 33 */ { kind: 'assign', file, line: 270, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
+  /* 34 */ { kind: 'if', file, line: 272, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
+  /* 35 */ { kind: 'if', file, line: 279, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
+  /* 36 */ { kind: 'if', file, line: 282, column: 10, text: 'peer not in windows' },
+  /* 37 */ { kind: 'assign', file, line: 283, column: 9, text: 'windows[peer] := withGapUpTo(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
+  /* 38 */ { kind: 'if', file, line: 286, column: 10, text: 'isNew(windows[peer], n)' },
+  /* 39 */ { kind: 'assign', file, line: 287, column: 9, text: 'windows[peer] := withReceived(windows[peer], n)', field: 'windows' },
+  /* 40 */ { kind: 'if', file, line: 289, column: 12, text: 'linksTo(peer) == []' },
 ]
 
 const rulesOfLinks: Rules<LinksConfig, LinksState> = {
@@ -989,7 +945,6 @@ const rulesOfLinks: Rules<LinksConfig, LinksState> = {
     },
     { name: 'windows', shape: { kind: 'map', key: { kind: 'node' }, of: SeenShape }, durable: false },
     { name: 'overtaking', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
-    { name: 'udpu', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfLinks,
   react: reactOfLinks,
@@ -997,7 +952,7 @@ const rulesOfLinks: Rules<LinksConfig, LinksState> = {
 }
 
 export const Links: Machine<LinksConfig, LinksState, {
-  hears: Relinked | GotPong | GotPing | Submit | GotData | GotUdpu,
+  hears: Relinked | GotPong | GotPing | Submit | GotData,
   emits: SendPing | LinkUp | LinkDown | Discarded | SendPong | Renumbered | Carry | Accepted,
   messages: never,
 }> = {
@@ -1015,7 +970,7 @@ export const Links: Machine<LinksConfig, LinksState, {
     { kind: 'record', name: 'reordering', tag: true, fields: [{ name: 'peer', shape: { kind: 'node' } }] },
   ],
   receives: [],
-  hears: [RelinkedShape, GotPongShape, GotPingShape, SubmitShape, GotDataShape, GotUdpuShape],
+  hears: [RelinkedShape, GotPongShape, GotPingShape, SubmitShape, GotDataShape],
   sends: [],
   emits: [
     SendPingShape,
@@ -1090,7 +1045,7 @@ function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
 
 function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
   const { config, state } = x
-  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '338:18').leastMtu))
+  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '326:18').leastMtu))
   begin(x, path)
 }
 
@@ -1115,17 +1070,17 @@ function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
   // no probe of this size is under way
   if (!x.asked(
     7,
-    has(state.searches, path) && valueAt(state.searches, path, '351:31').trying === bytes,
+    has(state.searches, path) && valueAt(state.searches, path, '339:31').trying === bytes,
   )) return x.refuse(7)
   x.cancel(reply(path))
-  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '353:22'), bytes)))
-  narrow(x, path, alter(valueAt(state.searches, path, '354:18'), { good: bytes }))
+  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '341:22'), bytes)))
+  narrow(x, path, alter(valueAt(state.searches, path, '342:18'), { good: bytes }))
 }
 
 function onReply(x: PathMtuWork, { path }: Reply): void {
   const { state } = x
-  const search = valueAt(state.searches, path, '357:18')
-  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '358:25'))) {
+  const search = valueAt(state.searches, path, '345:18')
+  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '346:25'))) {
     state.mtu = x.wrote(10, put(state.mtu, path, search.good))
   }
   narrow(x, path, alter(search, { bad: search.trying }))
@@ -1133,28 +1088,28 @@ function onReply(x: PathMtuWork, { path }: Reply): void {
 
 function begin(x: PathMtuWork, path: Path): void {
   const { config, state } = x
-  const options = valueAt(config.links, path.link, '363:19')
+  const options = valueAt(config.links, path.link, '351:19')
   probe(
     x,
     path,
     Search$({
       good: options.leastMtu,
-      bad: int(options.mostMtu + 1, '364:53'),
+      bad: int(options.mostMtu + 1, '352:53'),
       trying: options.mostMtu,
-      before: valueAt(state.mtu, path, '364:107'),
+      before: valueAt(state.mtu, path, '352:107'),
     }),
   )
 }
 
 function narrow(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
-  if (x.asked(0, int(search.bad - search.good, '367:8') > 1)) {
-    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '368:42'), 2, '368:41') }))
+  if (x.asked(0, int(search.bad - search.good, '355:8') > 1)) {
+    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '356:42'), 2, '356:41') }))
   } else {
     state.searches = x.wrote(1, dropKeys(state.searches, setOf<Path>([path])))
     x.arm(again(path), config.every)
-    if (x.asked(2, valueAt(state.mtu, path, '372:10') !== search.before)) {
-      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '372:68') }))
+    if (x.asked(2, valueAt(state.mtu, path, '360:10') !== search.before)) {
+      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '360:68') }))
     }
   }
 }
@@ -1163,7 +1118,7 @@ function probe(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
   state.searches = x.wrote(3, put(state.searches, path, search))
   x.emit(SendProbe$({ kind: 'SendProbe', path, bytes: search.trying }))
-  x.arm(reply(path), delay(valueAt(config.links, path.link, '378:25').timeout, '378:5'))
+  x.arm(reply(path), delay(valueAt(config.links, path.link, '366:25').timeout, '366:5'))
 }
 
 const settingsOfPathMtu: Settings<PathMtuConfig> = {
@@ -1178,17 +1133,17 @@ const settingsOfPathMtu: Settings<PathMtuConfig> = {
 }
 
 const sitesOfPathMtu: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 367, column: 8, text: 'search.bad - search.good > 1' },
-  /* 1 */ { kind: 'assign', file, line: 370, column: 7, text: 'searches := searches - { path }', field: 'searches' },
-  /* 2 */ { kind: 'if', file, line: 372, column: 10, text: 'mtu[path] != search.before' },
-  /* 3 */ { kind: 'assign', file, line: 376, column: 5, text: 'searches[path] := search', field: 'searches' },
-  /* 4 */ { kind: 'assign', file, line: 338, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
-  /* 5 */ { kind: 'assign', file, line: 343, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
-  /* 6 */ { kind: 'assign', file, line: 344, column: 5, text: 'searches := searches - { path }', field: 'searches' },
-  /* 7 */ { kind: 'when', file, line: 351, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
-  /* 8 */ { kind: 'assign', file, line: 353, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
-  /* 9 */ { kind: 'if', file, line: 358, column: 8, text: 'search.trying <= mtu[path]' },
-  /* 10 */ { kind: 'assign', file, line: 358, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
+  /* 0 */ { kind: 'if', file, line: 355, column: 8, text: 'search.bad - search.good > 1' },
+  /* 1 */ { kind: 'assign', file, line: 358, column: 7, text: 'searches := searches - { path }', field: 'searches' },
+  /* 2 */ { kind: 'if', file, line: 360, column: 10, text: 'mtu[path] != search.before' },
+  /* 3 */ { kind: 'assign', file, line: 364, column: 5, text: 'searches[path] := search', field: 'searches' },
+  /* 4 */ { kind: 'assign', file, line: 326, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
+  /* 5 */ { kind: 'assign', file, line: 331, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
+  /* 6 */ { kind: 'assign', file, line: 332, column: 5, text: 'searches := searches - { path }', field: 'searches' },
+  /* 7 */ { kind: 'when', file, line: 339, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
+  /* 8 */ { kind: 'assign', file, line: 341, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
+  /* 9 */ { kind: 'if', file, line: 346, column: 8, text: 'search.trying <= mtu[path]' },
+  /* 10 */ { kind: 'assign', file, line: 346, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
 ]
 
 const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
@@ -1301,7 +1256,7 @@ function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
 
 function onKeyLoaded(x: RekeyingWork): void {
   const { state } = x
-  state.newest = x.wrote(5, int(state.newest + 1, '420:15'))
+  state.newest = x.wrote(5, int(state.newest + 1, '408:15'))
   review(x)
 }
 
@@ -1355,18 +1310,18 @@ const settingsOfRekeying: Settings<RekeyingConfig> = {
 }
 
 const sitesOfRekeying: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 435, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
-  /* 1 */ { kind: 'if', file, line: 436, column: 8, text: 'not allFollow()' },
-  /* 2 */ { kind: 'if', file, line: 436, column: 50, text: 'not armed(linger)' },
-  /* 3 */ { kind: 'assign', file, line: 412, column: 5, text: 'paths := paths + { path }', field: 'paths' },
-  /* 4 */ { kind: 'assign', file, line: 416, column: 5, text: 'paths := paths - { path }', field: 'paths' },
-  /* 5 */ { kind: 'assign', file, line: 420, column: 5, text: 'newest := newest + 1', field: 'newest' },
-  /* 6 */ { kind: 'when', file, line: 424, column: 10, text: 'oldest < newest', reason: 'no new key was loaded' },
-  /* 7 */ { kind: 'assign', file, line: 425, column: 25, text: 'using[path.peer] := newest', field: 'using' },
-  /* 8 */ { kind: 'when', file, line: 429, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'the peer already uses this generation or a later one' },
-  /* 9 */ { kind: 'assign', file, line: 430, column: 5, text: 'using[peer] := generation', field: 'using' },
-  /* 10 */ { kind: 'assign', file, line: 439, column: 5, text: 'oldest := newest', field: 'oldest' },
-  /* 11 */ { kind: 'assign', file, line: 440, column: 5, text: 'using := {}', field: 'using' },
+  /* 0 */ { kind: 'when', file, line: 423, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
+  /* 1 */ { kind: 'if', file, line: 424, column: 8, text: 'not allFollow()' },
+  /* 2 */ { kind: 'if', file, line: 424, column: 50, text: 'not armed(linger)' },
+  /* 3 */ { kind: 'assign', file, line: 400, column: 5, text: 'paths := paths + { path }', field: 'paths' },
+  /* 4 */ { kind: 'assign', file, line: 404, column: 5, text: 'paths := paths - { path }', field: 'paths' },
+  /* 5 */ { kind: 'assign', file, line: 408, column: 5, text: 'newest := newest + 1', field: 'newest' },
+  /* 6 */ { kind: 'when', file, line: 412, column: 10, text: 'oldest < newest', reason: 'no new key was loaded' },
+  /* 7 */ { kind: 'assign', file, line: 413, column: 25, text: 'using[path.peer] := newest', field: 'using' },
+  /* 8 */ { kind: 'when', file, line: 417, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'the peer already uses this generation or a later one' },
+  /* 9 */ { kind: 'assign', file, line: 418, column: 5, text: 'using[peer] := generation', field: 'using' },
+  /* 10 */ { kind: 'assign', file, line: 427, column: 5, text: 'oldest := newest', field: 'oldest' },
+  /* 11 */ { kind: 'assign', file, line: 428, column: 5, text: 'using := {}', field: 'using' },
 ]
 
 const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {

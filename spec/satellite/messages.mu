@@ -29,10 +29,6 @@ type SatelliteEntry as "Known" = {
   firstEpoch as "born": SequenceNumber?
 }
 
-/// The value of `SatelliteEntry.deliveredUpTo` for a satellite that sends no `OutboxReport` and whose count the parents have lost. Its
-/// next message is accepted with any number.
-const uncounted: int = -1
-
 /// The replicated state, or one part of it during a transfer. `prefers`: the preferred parents of each satellite, best first.
 /// `drained`: the parents that an operator has taken out of service.
 type SatelliteTable as "Knowledge" = {
@@ -45,7 +41,8 @@ type SatelliteTable as "Knowledge" = {
 ///
 /// - `at`: the latest sequence number at which it had the complete state. `intact`: its table has not changed since.
 /// - `lastEventAt`: the sequence number of the latest event that it logged or missed.
-/// - `openSessions`: the satellites with which it has an open session.
+/// - `openSessions`: the satellites with which it has an open session, and its own id. Without that id in every report, a parent of 0.7.0
+///   does not let drained parents adopt, and so decides differently.
 /// - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
 /// - `ringOffset`: the offset that it adds to ring sequence numbers, so that epochs still increase after ring ids have restarted.
 type SyncReport as "Stance" = {
@@ -59,45 +56,20 @@ type SyncReport as "Stance" = {
   ringOffset as "lead": int
 }
 
-/// Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `openSessions`. Earlier
-/// releases ignore that id, whereas they could not decode a report with an additional field.
-fn supportsLastResort(parent: Node, summary: SyncReport): bool = parent in summary.openSessions
-
 /// A report's `at` without the ring offset, which one side of a partition may have raised on its own.
 fn withoutOffset(summary: SyncReport): SequenceNumber =
   summary.at with { ring: summary.at.ring with { seq: summary.at.ring.seq - summary.ringOffset } }
-
-/// The report of a parent that uses the earlier protocol.
-type LegacyReport as "Report" = {
-  quorate: bool,
-  at: SequenceNumber,
-  heard: SequenceNumber,
-  keeps: set<Node>,
-  known: map<Node, LegacyEntry>
-}
-/// A satellite's entry in a `LegacyReport`. Both types keep the released names of the fields that `SyncReport` and `SatelliteEntry`
-/// describe.
-type LegacyEntry as "Reported" = {
-  whose: Ownership,
-  tried: set<Node>,
-  life: int,
-  told: int,
-  own: set<GroupPid>,
-  gone: bool
-}
 
 /// The contents of a satellite's `Welcome` and `OutboxReport`. `resumes`: it has received a `GroupSnapshot` in this incarnation.
 type Handshake as "Arrival" = {
   incarnation as "life": int,
   processes as "own": set<GroupPid>,
   resumes: bool,
-  outbox as "debt": OutboxState?
+  outbox as "debt": OutboxState
 }
 
 /// The messages between parents.
 type ParentMessage as "Word" =
-  // A report in the earlier protocol. A parent of that protocol never acts on a ring on which such a report denies quorum.
-  | LegacySync as "Standing"(ring: Ring, report: LegacyReport)
   // The sender claims satellites that are assigned to it.
   | Claim(satellites: set<Node>)
   // The sender could not reach the satellite, was refused, or has lost the connection.

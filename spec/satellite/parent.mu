@@ -49,7 +49,6 @@
 /// - `sessions`: this parent's connections to its satellites.
 /// - `replay-buffer`: the log, and the forwarding of group traffic.
 /// - `commands`: reloads and operator commands.
-/// - `legacy`: coexistence with parents that use the earlier protocol.
 
 use totem/types: Ring
 use satellite/satellite: SequenceNumber, MessageId, Processes, Orphaned, SatelliteLeft
@@ -112,8 +111,6 @@ machine Parent {
     reportedParents as "offered": map<Node, int>? = None
     /// The parents' reports in this round.
     reports: map<Node, SyncReport> = {}
-    /// Members that use the earlier protocol between parents.
-    legacyParents as "older": set<Node> = {}
     /// The latest sequence number at which this parent had the complete state of a quorate ring.
     at: SequenceNumber = SequenceNumber(ring: Ring(rep: self, seq: 0), index: 0, part: None)
     /// The members of that ring.
@@ -141,8 +138,6 @@ machine Parent {
     sessions: map<Node, Session> = {}
     /// Those of them that are up to date, and receive each new log entry.
     open: set<Node> = {}
-    /// The satellites in `sessions` that sent `OutboxReport`, and so understand `Relayed`.
-    acceptsIds as "stamping": set<Node> = {}
     /// Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
     /// does not leave them without a parent.
     handingOver as "parting": set<Node> = {}
@@ -236,16 +231,10 @@ machine Parent {
         incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }
         if complete { finishSync(reports[from], incoming) }
       }
-      LegacySync(theirs, report) => {
-        answerLegacyReport(theirs, report, from)
-        if source == None { compareReports() }
-      }
       ParentQuorum(now) => updateQuorum(from, now)
       _ => ignore "the message belongs to an earlier round, whose result is in the reports"
     }
   }
-
-  include satellite/parent/legacy
 
   /// Without quorum, only the messages that can restart the state exchange are applied.
   on ParentDeliver(content, from) in Idle {
@@ -258,7 +247,6 @@ machine Parent {
         if quorum() { restartSync() }
       }
       RestartSync => restartSync()
-      LegacySync(theirs, report) => answerLegacyReport(theirs, report, from)
       _ => ignore "without quorum nothing is decided"
     }
   }
@@ -309,7 +297,6 @@ machine Parent {
         if not quorum() { enterIdle() }
       }
       RestartSync => restartSync()
-      LegacySync(theirs, report) => answerLegacyReport(theirs, report, from)
       _ => ignore "the message belongs to an earlier round or an earlier session"
     }
     if intact and content != RestartSync { claimBatch() }

@@ -81,14 +81,14 @@ message Watermark as "Mark"(sequence as "place": SequenceNumber)
 message Release
 /// To the parent: a message to multicast.
 message Upstream as "Up"(numbered as "saying": NumberedMessage)
-/// To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier versions do not send it.
+/// To the parent, before `Welcome`: the state of the satellite's outgoing messages.
 message OutboxReport as "Owes"(outbox as "debt": OutboxState)
 /// To the parent, after `OutboxReport`: the unacknowledged messages up to this number were sent in an earlier session, so they may have
-/// been delivered. Earlier versions do not send it.
+/// been delivered.
 message SentEarlier(upTo: int)
 /// To the parent: the satellite is shutting down.
 message Leaving
-/// From the parent: `Downstream` with a `MessageId`, used if both the sending and the receiving satellite have sent `OutboxReport`.
+/// From the parent: `Downstream` with a `MessageId`, for a message that a satellite has sent.
 message Relayed(sequence as "place": SequenceNumber, payload: Payload, from: Node, messageId as "stamp": MessageId)
 /// To a parent, before `SessionRefused`, if the satellite has no other parent: it would accept an epoch later than `reached`.
 message StaleEpoch as "Ahead"(epoch as "bond": SequenceNumber, reached: SequenceNumber)
@@ -129,9 +129,6 @@ signal Linked(satellite: Node)
 signal Unlinked(satellite: Node)
 /// A ring member has this satellite's node id, so the satellite is not adopted.
 signal SatelliteIdTaken(satellite: Node)
-/// The ring member `node` uses an earlier protocol between parents. It is told that there is no quorum, so that it releases its
-/// satellites.
-signal OlderParent(node: Node)
 
 /// From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
 signal SatellitesReloaded(satellites: map<Node, list<Node>>)

@@ -28,15 +28,13 @@ type LinkMode = Passive | Active | RoundRobin
 /// The reason for discarding a frame.
 type Discard = Duplicate | StalePong | Unreachable
 
-/// Down: send a message to these peers. `Carry` answers with its sequence number, its paths and the peers that need udpu instead.
+/// Down: send a message to these peers. `Carry` answers with its sequence number and its paths.
 signal Submit(receivers: set<Node>)
-signal Carry(seq: int, paths: list<Path>, overUdpu: set<Node>)
+signal Carry(seq: int, paths: list<Path>)
 /// Up: a whole message. It is `Accepted` or `Discarded`.
 signal GotData(path: Path, seq: int)
 signal Accepted
 signal Discarded(reason: Discard)
-/// Up: a udpu message, which has no knet frame. Earlier releases of Muster send these regardless of their configuration.
-signal GotUdpu(peer: Node)
 
 /// `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
 /// `timed` marks a ping that a timer caused, as opposed to one that follows every `stride` messages.
@@ -125,7 +123,6 @@ machine Links {
     windows: map<Node, Seen> = {}
     /// By peer whose latest ping was behind its messages: the newest message when its pings fell behind.
     overtaking: map<Node, int> = {}
-    udpu: set<Node> = {}
   }
   /// Both timers are armed with durations from their link's options, not with these defaults.
   timer beat(link: int) = 750ms
@@ -168,7 +165,6 @@ machine Links {
       }
     }
     usable := { peer: ranked(links) for peer, links in usable }
-    udpu := udpu & config.peers
     for link in keys(config.links) { heartbeat(link) }
   }
 
@@ -213,7 +209,6 @@ machine Links {
   routine markUp(path: Path) {
     when not isUp(path) else "it is up already"
     usable[path.peer] := ranked(append(linksTo(path.peer), path.link))
-    udpu := udpu - { path.peer }
     emit LinkUp(path)
   }
   routine markDown(path: Path) {
@@ -273,7 +268,7 @@ machine Links {
     }
     // Pings carry 0 until the first message is sent, which lets peers detect a restart.
     if paths != [] { seq := seq mod (config.numbers - 1) + 1 }
-    emit Carry(seq, paths, overUdpu: udpu & receivers)
+    emit Carry(seq, paths)
     if paths != [] and seq mod config.stride == 0 {
       for link in keys(config.links) { pingAll(link, false) }
     }
@@ -297,13 +292,6 @@ machine Links {
         emit Discarded(reason: Duplicate)
       }
     }
-  }
-
-  /// A node uses udpu only towards a peer that used it first, because corosync would log each such datagram as an error.
-  on GotUdpu(peer) {
-    when linksTo(peer) == [] else "the peer has a knet link that is up"
-    udpu := udpu + { peer }
-    emit Accepted
   }
 }
 

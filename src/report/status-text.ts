@@ -153,9 +153,9 @@ function nodeRows(status: Status): (readonly [string, string | number])[] {
   ]
 }
 
-function linkRow({ node, link, address, up, mtu, udpu }: LinkStatus): readonly [string, string] {
+function linkRow({ node, link, address, up, mtu }: LinkStatus): readonly [string, string] {
   const state = up ? `up, MTU ${mtu}` : 'down'
-  return [`link ${link} to node ${node}`, `${udpu ? 'udpu' : state} (${address})`]
+  return [`link ${link} to node ${node}`, `${state} (${address})`]
 }
 
 function satelliteRows(satellites: NonNullable<Status['satellites']>): (readonly [string, string])[] {

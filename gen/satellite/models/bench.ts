@@ -19,8 +19,6 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } f
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { $hashes } from '../../hashes.ts'
 import {
-  type LegacyEntry,
-  type LegacyReport,
   type ParentMessage,
   ParentMessageShape,
   type ParentMulticast,
@@ -50,8 +48,6 @@ import {
   MissedShape,
   type NumberedMessage,
   NumberedMessageShape,
-  type OlderParent,
-  OlderParentShape,
   type Orphaned,
   OrphanedShape,
   type OutboxReport,
@@ -306,8 +302,6 @@ const MessageId$ = maker<MessageId>('born', 'number')
 const GroupPid$ = maker<GroupPid>('group', 'pid')
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
 const SyncReport$ = maker<SyncReport>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
-const LegacyReport$ = maker<LegacyReport>('quorate', 'at', 'heard', 'keeps', 'known')
-const LegacySync$ = maker<ParentMessage>('kind', 'ring', 'report')
 const Greets$ = maker<BenchEvent>('kind', 'epoch')
 const PeerReceived$ = maker<PeerReceived>('kind', 'event')
 const Outbox$ = maker<BenchEvent>('kind', 'firstEpoch', 'acknowledged', 'changes')
@@ -388,20 +382,6 @@ export function newcomer(): SyncReport {
     capacity: 1000000,
     parents: emptySet<NodeId>(),
     lead: 0,
-  })
-}
-
-export function legacy(seq: number, at2: SequenceNumber, quorate: boolean): ParentMessage {
-  return LegacySync$({
-    kind: 'Standing',
-    ring: ringId(seq),
-    report: LegacyReport$({
-      quorate,
-      at: at2,
-      heard: at2,
-      keeps: emptySet<NodeId>(),
-      known: emptyMap<NodeId, LegacyEntry>(),
-    }),
   })
 }
 
@@ -599,8 +579,8 @@ const settingsOfBenchPeer: Settings<BenchPeerConfig> = {
 }
 
 const sitesOfBenchPeer: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 100, column: 10, text: 'self in config.willing and not greeted', reason: 'the scenario answers' },
-  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'greeted := true', field: 'greeted' },
+  /* 0 */ { kind: 'when', file, line: 97, column: 10, text: 'self in config.willing and not greeted', reason: 'the scenario answers' },
+  /* 1 */ { kind: 'assign', file, line: 98, column: 5, text: 'greeted := true', field: 'greeted' },
 ]
 
 const rulesOfBenchPeer: Rules<BenchPeerConfig, BenchPeerState> = {
@@ -910,7 +890,6 @@ function reactOfTranscript(name: string): Reaction<TranscriptWork> {
     .with('Linked', () => (x, { body, at }) => onLinked(x, body as Linked, at))
     .with('Unlinked', () => (x, { body, at }) => onUnlinked(x, body as Unlinked, at))
     .with('SatelliteIdTaken', () => (x, { body, at }) => onSatelliteIdTaken(x, body as SatelliteIdTaken, at))
-    .with('OlderParent', () => (x, { body, at }) => onOlderParent(x, body as OlderParent, at))
     .with('Attached', () => (x, { body, at }) => onAttached(x, body as Attached, at))
     .with('Detached', () => (x, { at }) => onDetached(x, at))
     .with('QuorumForwarded', () => (x, { body, at }) => onQuorumForwarded(x, body as QuorumForwarded, at))
@@ -987,10 +966,6 @@ function onSatelliteIdTaken(x: TranscriptWork, { satellite }: SatelliteIdTaken, 
   note(x, node, About$({ kind: 'About', name: 'id taken', node: satellite }))
 }
 
-function onOlderParent(x: TranscriptWork, { node: older }: OlderParent, node: NodeId): void {
-  note(x, node, About$({ kind: 'About', name: 'older', node: older }))
-}
-
 function onAttached(x: TranscriptWork, { parent }: Attached, node: NodeId): void {
   const { state } = x
   state.isSatellite = x.wrote(5, true)
@@ -1053,12 +1028,12 @@ const settingsOfTranscript: Settings<TranscriptConfig> = {
 }
 
 const sitesOfTranscript: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 154, column: 5, text: 'current[node] := append(get(current, node) ?? [], event)', field: 'current' },
-  /* 1 */ { kind: 'if', file, line: 196, column: 8, text: 'isSatellite' },
-  /* 2 */ { kind: 'assign', file, line: 157, column: 5, text: 'recent := current', field: 'recent' },
-  /* 3 */ { kind: 'assign', file, line: 158, column: 5, text: 'current := {}', field: 'current' },
-  /* 4 */ { kind: 'if', file, line: 170, column: 8, text: 'not payload is GroupMcast("muster-satellites", _, _, _)' },
-  /* 5 */ { kind: 'assign', file, line: 184, column: 5, text: 'isSatellite := true', field: 'isSatellite' },
+  /* 0 */ { kind: 'assign', file, line: 151, column: 5, text: 'current[node] := append(get(current, node) ?? [], event)', field: 'current' },
+  /* 1 */ { kind: 'if', file, line: 192, column: 8, text: 'isSatellite' },
+  /* 2 */ { kind: 'assign', file, line: 154, column: 5, text: 'recent := current', field: 'recent' },
+  /* 3 */ { kind: 'assign', file, line: 155, column: 5, text: 'current := {}', field: 'current' },
+  /* 4 */ { kind: 'if', file, line: 167, column: 8, text: 'not payload is GroupMcast("muster-satellites", _, _, _)' },
+  /* 5 */ { kind: 'assign', file, line: 180, column: 5, text: 'isSatellite := true', field: 'isSatellite' },
 ]
 
 const rulesOfTranscript: Rules<TranscriptConfig, TranscriptState> = {
@@ -1103,7 +1078,6 @@ export const Transcript: Machine<TranscriptConfig, TranscriptState> = {
     LinkedShape,
     UnlinkedShape,
     SatelliteIdTakenShape,
-    OlderParentShape,
     AttachedShape,
     DetachedShape,
     QuorumForwardedShape,

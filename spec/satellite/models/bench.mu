@@ -7,9 +7,9 @@ use votequorum/messages: QuorumChanged
 use satellite/satellite: Satellite, SequenceNumber, NumberedMessage, MessageId, OutboxState, Processes, Hello, Welcome,
   SessionRefused, Downstream, GroupSnapshot, Watermark, Release, Upstream, OutboxReport, Leaving, Relayed, StaleEpoch,
   Attached, Detached, QuorumForwarded, Reached, Missed, ParentLeft, Adopted, Orphaned, SatelliteLost, SatelliteLeft,
-  Linked, Unlinked, SatelliteIdTaken, OlderParent, SatellitesSteered
+  Linked, Unlinked, SatelliteIdTaken, SatellitesSteered
 use satellite/parent: Parent
-use satellite/messages: ParentMessage, ParentMulticast, LegacyReport, SyncReport
+use satellite/messages: ParentMessage, ParentMulticast, SyncReport
 use satellite/stacks: ParentWords
 
 /// The messages of satellite/satellite, and the signals of both ends, in short.
@@ -65,9 +65,6 @@ fn newcomer(): SyncReport =
     parents: {},
     ringOffset: 0
   )
-
-fn legacy(seq: int, at: SequenceNumber, quorate: bool): ParentMessage =
-  LegacySync(ringId(seq), LegacyReport(quorate, at, at, {}, {}))
 
 machine BenchPeer {
   config {
@@ -179,7 +176,6 @@ monitor Transcript {
   on Linked(satellite) at node { note(node, About("linked", satellite)) }
   on Unlinked(satellite) at node { note(node, About("unlinked", satellite)) }
   on SatelliteIdTaken(satellite) at node { note(node, About("id taken", satellite)) }
-  on OlderParent(node: older) at node { note(node, About("older", older)) }
   on Attached(parent) at node {
     isSatellite := true
     note(node, About("attached", parent))

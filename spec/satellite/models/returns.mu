@@ -19,7 +19,7 @@ model SatelliteReturnRules of SatelliteFleetRules {
   always loadCounted:
     forall p in parents:
       forall q, load in p.load: load == size({ s for s, k in p.known where parentOf(k.owner) == Some(q) })
-  always sessionsOnly: forall p in parents: p.open + p.acceptsIds subset keys(p.sessions)
+  always sessionsOnly: forall p in parents: p.open subset keys(p.sessions)
   /// The groups on a parent have exactly the satellites that have a process in its table.
   always groupsFollow:
     forall p in parents:

@@ -84,7 +84,7 @@ mutant CountsFromOne of Parent on SatellitesRestart {
   caught by heard
 }
 
-/// A satellite delivers the duplicates that restarted parents forward. They do so if the sender, as in earlier versions, does not send
+/// A satellite delivers the duplicates that restarted parents forward. They do so if the sender does not send
 /// `SentEarlier`.
 mutant DeliversAgain of Satellite on SatellitesRetold {
   change `isDuplicate(get(deliveredIds, from), messageId, payload)` to `false`

@@ -5,18 +5,15 @@
 use satellite/satellite: SequenceNumber, NumberedMessage, precedes, withJoinOrLeave, Hello, Adopted, SatelliteLost,
   SatelliteIdTaken
 use satellite/placement: withFreeCapacity, chooseParent
-use satellite/messages: Ownership, SatelliteEntry, Handshake, ParentMulticast, supportsLastResort, uncounted, parentOf,
-  Session
+use satellite/messages: Ownership, SatelliteEntry, Handshake, ParentMulticast, parentOf, Session
 
 part of Parent {
   /// The parents that accept satellites.
   fn takers(): set<Node> = keys(capacity) - drained
 
   /// The drained parents, which as a last resort adopt a satellite that no other parent can reach or has capacity for. It would
-  /// otherwise be lost, and perhaps fenced. All parents must decide alike, so the set is empty unless all of them support this rule.
-  fn reserves(): set<Node> =
-    if drained != {} and forall p, summary in reports: supportsLastResort(p, summary) then keys(capacity) & drained
-    else {}
+  /// otherwise be lost, and perhaps fenced.
+  fn reserves(): set<Node> = keys(capacity) & drained
 
   /// The best parent that has free capacity and has not `tried` yet.
   fn nextParent(
@@ -118,21 +115,14 @@ part of Parent {
   /// was regarded as gone, or is ahead of the table.
   routine applyBind(satellite: Node, parent: Node, epoch: SequenceNumber, handshake: Handshake) {
     let prior = known[satellite]
-    var firstEpoch: SequenceNumber? = None
-    var acknowledged = if handshake.resumes then uncounted else 0
-    var changes: list<NumberedMessage> = []
-    // Satellites of earlier releases do not report their outbox.
-    if handshake.outbox is Some(outbox) {
-      firstEpoch := Some(outbox.firstEpoch)
-      acknowledged := outbox.acknowledged
-      changes := outbox.changes
-    }
+    let firstEpoch = Some(handshake.outbox.firstEpoch)
+    let acknowledged = handshake.outbox.acknowledged
     let restarted = handshake.incarnation != prior.incarnation or firstEpoch != prior.firstEpoch
     // The satellite has seen deliveries that the table lacks. Groups see it leave and join, like a node that was on another ring.
     let aheadOfTable = handshake.resumes and (restarted or acknowledged > prior.deliveredUpTo)
     let deliveredUpTo = if restarted or aheadOfTable then acknowledged else prior.deliveredUpTo
     var processes = handshake.processes
-    for change in changes {
+    for change in handshake.outbox.changes {
       if change.number <= deliveredUpTo { processes := withJoinOrLeave(processes, change.payload) }
     }
     if restarted or aheadOfTable or prior.gone {
@@ -153,7 +143,7 @@ part of Parent {
     // No entries were logged for the satellite while it was regarded as gone.
     let missed = aheadOfTable or prior.gone and processes + handshake.processes != {}
     if parent == self and get(sessions, satellite) is Some(_) {
-      resume(satellite, missed, if firstEpoch == None then 0 else deliveredUpTo - acknowledged)
+      resume(satellite, missed, deliveredUpTo - acknowledged)
     }
     if prior.gone and self == min(keys(reports)) {
       if returnedCount == 0 { arm retryTimer for 250ms }

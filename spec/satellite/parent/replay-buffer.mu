@@ -8,15 +8,14 @@ use satellite/satellite: NumberedMessage, MessageId, withJoinOrLeave, isJoinOrLe
   Relayed, GroupSnapshot, Watermark
 use satellite/event-log: LogEvent, Entry, groupsOf, processesOf, nodesIn, withProcesses, processesIn, byGroups, groupOf,
   isRelayed, weightOf
-use satellite/messages: uncounted, newEntry
+use satellite/messages: newEntry
 
 part of Parent {
   /// Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
   routine applySatelliteMessage(satellite: Node, incarnation: int, numbered: NumberedMessage) {
     let k = get(known, satellite) ?? newEntry()
     when k.incarnation == incarnation and not k.gone else "the sender is another incarnation, or is gone"
-    when numbered.number == k.deliveredUpTo + 1 or k.deliveredUpTo == uncounted
-      else "the message is not the next in sequence"
+    when numbered.number == k.deliveredUpTo + 1 else "the message is not the next in sequence"
     known[satellite].deliveredUpTo := numbered.number
     deliverFromSatellite(satellite, numbered.payload, numbered.number)
   }
@@ -205,18 +204,12 @@ part of Parent {
   routine forwardEntry(entry: Entry, satellites: set<Node>) {
     match entry.event {
       GroupDelivery(payload, from, number, senderEpoch, all) => {
-        var recipients = if size(all) < size(satellites) then all & satellites else satellites & all
-        if senderEpoch is Some(firstEpoch) and recipients meets acceptsIds {
-          send Relayed(
-            entry.sequence,
-            payload,
-            from,
-            messageId: MessageId(firstEpoch: firstEpoch, number: number)
-          ) to recipients & acceptsIds
-          recipients := recipients - acceptsIds
-        }
+        let recipients = if size(all) < size(satellites) then all & satellites else satellites & all
         if recipients != {} {
-          send Downstream(sequence: entry.sequence, payload: payload, from: from, number: number) to recipients
+          match senderEpoch {
+            Some(firstEpoch) => send Relayed(entry.sequence, payload, from, MessageId(firstEpoch, number)) to recipients
+            None => send Downstream(entry.sequence, payload, from, number) to recipients
+          }
         }
       }
       Installed(theirs, all, listing) => for groups, sameGroups in byGroups(

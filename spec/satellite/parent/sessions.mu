@@ -10,7 +10,6 @@ part of Parent {
   on OutboxReport(outbox) from peer {
     when get(sessions, peer) is Some(_) and peer not in open else "no handshake with the satellite is in progress"
     sessions[peer].outbox := Some(outbox)
-    acceptsIds := acceptsIds + { peer }
   }
 
   /// If the satellite is ahead of the table, a ring that the table knows nothing of may have delivered these messages. Delivering them
@@ -29,13 +28,9 @@ part of Parent {
   on Welcome(epoch, incarnation, last, processes) from peer {
     when get(sessions, peer) is Some(session) and session.epoch == epoch
       else "the message belongs to an earlier session"
+    when session.outbox is Some(outbox) else "the satellite has not reported its outbox"
     sessions[peer] := session with { incarnation: incarnation, last: last, outbox: None }
-    let handshake = Handshake(
-      incarnation: incarnation,
-      processes: processes,
-      resumes: last is Some(_),
-      outbox: session.outbox
-    )
+    let handshake = Handshake(incarnation: incarnation, processes: processes, resumes: last is Some(_), outbox: outbox)
     emit ParentMulticast(Bind(satellite: peer, epoch: epoch, handshake: handshake))
   }
 
@@ -87,7 +82,6 @@ part of Parent {
     if satellite in open { emit Unlinked(satellite) }
     sessions := sessions - { satellite }
     open := open - { satellite }
-    acceptsIds := acceptsIds - { satellite }
   }
 
   /// Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it

@@ -27,7 +27,6 @@ part of Parent {
     index := unsynchronised
     inTransitional := false
     listed := {}
-    legacyParents := {}
     beginSync()
   }
 
@@ -54,7 +53,7 @@ part of Parent {
     sendReport()
   }
 
-  /// Multicasts the summary of this parent's state. For its own id in `openSessions`, see `supportsLastResort`.
+  /// Multicasts the summary of this parent's state.
   routine sendReport() {
     reportedParents := Some(config.parents)
     let most = get(config.parents, self) ?? (if config.parents == {} then unlimited else 0)
@@ -81,10 +80,9 @@ part of Parent {
   /// Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
   /// table.
   routine compareReports() {
-    when reports != {} and awaited - legacyParents subset keys(reports) else "some reports are still missing"
+    when reports != {} and awaited subset keys(reports) else "some reports are still missing"
     let best = mostRecentParent(reports)
-    if members - legacyParents subset keys(reports)
-      and forall _, one in reports: one.intact and one.at == reports[best].at {
+    if members subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at {
       finishSync(reports[best], SatelliteTable(known: known, prefers: prefers, drained: drained))
     } else {
       source := Some(best)

@@ -1,6 +1,6 @@
 /// The commands and reloads of a parent, node 1, beside parent 2.
 
-use satellite/satellite: Lost, SatellitesReloaded, SteerSatellites
+use satellite/satellite: OutboxState, Lost, SatellitesReloaded, SteerSatellites
 use satellite/messages: Handshake, ParentDeliver
 use satellite/models/bench: Transmit, InstallRing, ringId, pos, newcomer, ParentBench
 
@@ -88,7 +88,7 @@ scenario "a rebalance evens out the load, and the old parent releases after the 
   settle for 100ms
   expect Transcript.recent == { 1: [Casts(ParentCommand(1, Rebalance)), About("unlinked", 3), Answers({ 3 }, "")] }
   run ParentDeliver(Claim({ 3 }), from: 2) at 1
-  run ParentDeliver(Bind(3, pos(2, 3), Handshake(1, {}, true, None)), from: 2) at 1
+  run ParentDeliver(Bind(3, pos(2, 3), Handshake(1, {}, true, OutboxState(pos(1, 2), 0, []))), from: 2) at 1
   settle for 100ms
   expect Transcript.recent == { 1: [About("adopted", 3)], 3: [Releases] }
   run ParentDeliver(Retry({ 5 }, false), from: 1) at 1
@@ -98,22 +98,23 @@ scenario "a rebalance evens out the load, and the old parent releases after the 
   expect last(Transcript.recent[1]) == Some(Answers({}, ""))
 }
 
-scenario "a satellite that is bound by a drained parent moves on, also beside an earlier release" on ParentBench with {
+scenario "a satellite that is bound by a drained parent moves on, and returns as a last resort" on ParentBench with {
   Parent { satellites: anyParent([5]) }
 } {
   settle for 100ms
   run InstallRing(2, { 1, 2 }, true) at 1
-  run ParentDeliver(SyncSummary(ringId(2), 0, newcomer() with { openSessions: {} }), from: 2) at 1
+  run ParentDeliver(SyncSummary(ringId(2), 0, newcomer()), from: 2) at 1
   settle for 100ms
   run SteerSatellites(1, DrainParent(1)) at 1
   settle for 100ms
   expect last(Transcript.recent[1]) == Some(Answers({}, ""))
+  run Transmit(Outbox(pos(2, 2), 0, [])) at 5
   run Transmit(Welcomes(pos(2, 2), 1, None, {})) at 5
   settle for 100ms
   run ParentDeliver(Claim({ 5 }), from: 2) at 1
   run ParentDeliver(Unbind(5, pos(2, 5)), from: 2) at 1
   settle for 100ms
-  expect Transcript.recent == { 1: [About("lost", 5)], 5: [Releases] }
+  expect Transcript.recent == { 1: [Casts(Claim({ 5 }))], 5: [Releases, Greets(pos(2, 7))] }
 }
 
 scenario "a reload adds and removes satellites" on ParentBench {

@@ -4,7 +4,7 @@ use totem/types: Transitional
 use votequorum/messages: QuorumChanged
 use satellite/satellite: Lost, SatellitesReloaded, SteerSatellites
 use satellite/messages: SatelliteTable, ParentDeliver, newEntry, emptyTable
-use satellite/models/bench: Transmit, InstallRing, ringId, pos, inGroup, newcomer, legacy, ParentBench
+use satellite/models/bench: Transmit, InstallRing, ringId, pos, inGroup, newcomer, ParentBench
 
 scenario "only the reports of this ring and round count" on ParentBench {
   settle for 100ms
@@ -135,26 +135,6 @@ scenario "an exchange that ends in a transitional configuration names its partit
   settle for 100ms
   expect Transcript.recent == { 1: [Summarises(0)], 3: [Snapshot(pos(2, 1) with { part: Some(1) }, {}, 0, false)] }
   expect 1.transitionalSet == { 1 }
-}
-
-scenario "parents of the earlier protocol are denied quorum once on each ring, and are not awaited" on ParentBench {
-  settle for 100ms
-  run InstallRing(2, { 1, 2 }, true) at 1
-  run ParentDeliver(legacy(1, pos(0, 0), true), from: 2) at 1
-  settle for 100ms
-  expect Transcript.recent == { 1: [Summarises(0)] }
-  run ParentDeliver(legacy(2, pos(0, 0), true), from: 2) at 1
-  settle for 100ms
-  expect Transcript.recent
-    == { 1: [Casts(legacy(2, pos(-1, -1), false)), About("older", 2)], 3: [Snapshot(pos(2, 1), {}, 0, false)] }
-  run ParentDeliver(legacy(2, pos(0, 0), true), from: 6) at 1
-  settle for 100ms
-  expect Transcript.recent == { 1: [About("older", 6)] }
-  run InstallRing(3, { 1 }, false) at 1
-  settle for 100ms
-  run ParentDeliver(legacy(3, pos(0, 0), true), from: 2) at 1
-  settle for 100ms
-  expect Transcript.recent == { 1: [Casts(legacy(3, pos(-1, -1), false)), About("older", 2)] }
 }
 
 scenario "a parent that has just raised its ring offset still has the latest table" on ParentBench with {

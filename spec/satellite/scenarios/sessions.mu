@@ -28,7 +28,7 @@ scenario "a parent claims, binds and releases a satellite" on ParentBench {
       3: [Releases],
       5: [Releases]
     }
-  expect 1.known[3].gone and 1.load == { 1: 0 } and 1.acceptsIds == {}
+  expect 1.known[3].gone and 1.load == { 1: 0 }
   settle for 4900ms
   settle for 100ms
   expect Transcript.recent == { 1: [Casts(Retry({ 3 }, true)), Casts(Claim({ 3 }))], 3: [Greets(pos(1, 6))] }
@@ -103,23 +103,17 @@ scenario "a satellite that is ahead raises the ring offset" on ParentBench with 
   expect Transcript.recent == { 1: [Summarises(0), Casts(Claim({ 5 }))], 5: [Releases, Greets(pos(9, 2))] }
 }
 
-scenario "a satellite of an earlier release resumes with any number, and gets no message ids" on ParentBench with {
+scenario "a satellite is bound only once it has reported its outbox" on ParentBench with {
   Parent { satellites: anyParent([3, 5]) }
 } {
   settle for 100ms
-  run Transmit(Welcomes(pos(1, 2), 4, Some(pos(0, 9)), {})) at 5
+  run Transmit(Welcomes(pos(1, 2), 4, None, {})) at 5
   settle for 100ms
-  expect Transcript.recent
-    == { 1: [CastsBind(5), About("adopted", 5), About("linked", 5)], 5: [Snapshot(pos(1, 1), {}, -1, true)] }
-  run ParentDeliver(SatelliteMulticast(5, 4, NumberedMessage(9, Note(7))), from: 1) at 1
-  run ParentDeliver(SatelliteMulticast(3, 1, NumberedMessage(1, Note(8))), from: 1) at 1
+  expect Transcript.recent == {}
+  run Transmit(Outbox(pos(1, 2), 0, [])) at 5
+  run Transmit(Welcomes(pos(1, 2), 4, None, {})) at 5
   settle for 100ms
-  expect Transcript.recent
-    == {
-      1: [Delivers(Note(7), 5), Delivers(Note(8), 3)],
-      3: [Forwards(pos(1, 6), Note(7), 5, 9), Relays(pos(1, 8), Note(8), 3, messageNumber(1))],
-      5: [Forwards(pos(1, 6), Note(7), 5, 9), Forwards(pos(1, 8), Note(8), 3, 1)]
-    }
+  expect Transcript.recent[1] == [CastsBind(5), About("adopted", 5), About("linked", 5)]
 }
 
 scenario "claims wait until half of the window is free, or none has progressed for a second" on ParentBench with {
@@ -180,8 +174,10 @@ scenario "satellites that return hasten and widen the next retry" on ParentBench
   run Lost(7) at 1
   run Lost(8) at 1
   settle for 5100ms
+  run Transmit(Outbox(pos(1, 9), 0, [])) at 2
   run Transmit(Welcomes(pos(1, 9), 1, None, {})) at 2
   settle for 100ms
+  run Transmit(Outbox(pos(1, 9), 0, [])) at 5
   run Transmit(Welcomes(pos(1, 9), 1, None, {})) at 5
   settle for 100ms
   expect 1.returnedCount == 2

@@ -19,7 +19,7 @@ scenario "a link needs two fresh pongs, and the last one is given up four times 
   run GotPong(best, stamp: 1) at 1
   run GotPong(best, stamp: 2) at 1
   run Submit({ 2 }) at 1
-  expect emitted(Carry) == [Carry(seq: 1, paths: [best], overUdpu: {})]
+  expect emitted(Carry) == [Carry(seq: 1, paths: [best])]
   settle for 1947ms
   expect size(emitted(SendPing)) == 6 and emitted(LinkDown) == []
   settle for 2ms
@@ -38,27 +38,23 @@ scenario "a link needs two fresh pongs, and the last one is given up four times 
   expect emitted(Discarded) == [Discarded(StalePong)] and 1.clock > 120
 }
 
-scenario "udpu serves a peer that used it, until a link is up" on ScriptedKnet {
+scenario "data is discarded until a pong has arrived, and then brings the link up" on ScriptedKnet {
   run GotData(spare, seq: 1) at 1
   expect emitted(Discarded) == [Discarded(Unreachable)]
-  run GotUdpu(2) at 1
-  expect emitted(Accepted) == [Accepted]
-  run GotUdpu(3) at 1
   run Relinked at 1
   expect size(emitted(SendPing)) == 2
   run Submit({ 2, 3 }) at 1
-  expect emitted(Carry) == [Carry(seq: 0, paths: [], overUdpu: { 2 })] and emitted(SendPing) == []
+  expect emitted(Carry) == [Carry(seq: 0, paths: [])] and emitted(SendPing) == []
   run GotPong(spare, stamp: 1) at 1
   run GotData(spare, seq: 1) at 1
   expect emitted(LinkUp) == [LinkUp(spare)] and emitted(Accepted) == [Accepted]
   run GotPong(spare, stamp: 2) at 1
   expect emitted(LinkUp) == []
-  run GotUdpu(2) at 1
   run Submit({ 2 }) at 1
   run Submit({ 2 }) at 1
   run Submit({ 2 }) at 1
   run Submit({ 2 }) at 1
-  expect emitted(Carry) == [Carry(seq: 4, paths: [spare], overUdpu: {})]
+  expect emitted(Carry) == [Carry(seq: 4, paths: [spare])]
   expect [p.timed for p in emitted(SendPing)] == [false, false]
   // Node 3 stands for a peer that a reload has removed.
   run GotPong(Path(peer: 3, link: 0), stamp: 1) at 1

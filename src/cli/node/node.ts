@@ -11,7 +11,6 @@ import {
   ignoredOptions,
   machineConfigs,
   type Promises,
-  packetSizes,
   type ViewGroups,
 } from '../../runtime/control/configure.ts'
 import { isLoopback, type Listen, readListen } from '../../runtime/control/metrics-server.ts'
@@ -261,7 +260,7 @@ async function liveOptions(
       parenthood: { listing: withKey(satelliteList), satellite: await satelliteMachine(resources) },
     }),
     ...(keyfiles && { sealed: { cipher: conf.totem.cipher, keyfiles } }),
-    ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
+    ...(knet && { knet }),
     ...(options.control !== undefined && { control: options.control }),
     storeLimit: options.record || undefined,
     ...(options.trace !== undefined && {

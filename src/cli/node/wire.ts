@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { MIN_KEY } from '../../formats/knet/crypto.ts'
 import { readKeyFile } from '../../os/trust.ts'
@@ -20,8 +20,7 @@ export async function wireOf(
     log('key', `${conf.file}: totem.key is shorter than ${MIN_KEY} bytes; ${keyfile} is read instead`, 'warning')
   // A corosync.conf that contains the key must pass the permission checks of a key file.
   if (key !== undefined) readKeyFile(conf.file)
-  // If `key` is set, the key file is needed only for udpu peers.
-  const files = authkey ?? (key === undefined || existsSync(keyfile) ? [keyfile] : [])
+  const files = authkey ?? (key === undefined ? [keyfile] : [])
   const missing = encrypted ? files.find(file => !statSync(file, { throwIfNoEntry: false })) : undefined
   if (missing !== undefined)
     throw new Error(

@@ -58,7 +58,7 @@ export function machineConfigs(
       safe: false,
       answersStaleJoins: false,
     },
-    Totempg: { wire: true, netmtu: packetSizes(conf)[usableKnet(conf) ? 'knet' : 'udpu'] },
+    Totempg: { wire: true, netmtu: packetSize(conf) },
     Sync: { services: setOf([2, 5]) },
     // Four times the largest message, as corosync queues (MESSAGE_QUEUE_MAX).
     Cpg: { enabled: true, underWay: 4 * 2 ** 20 },
@@ -95,11 +95,12 @@ export function machineConfigs(
 /** The largest payload of a UDP datagram over IPv4. */
 export const largestUdp = 65_507
 
-/** The size of Totem's largest packet. knet fragments packets itself, but they must fit one datagram in case a peer uses udpu. */
-export function packetSizes({ totem, spans }: CorosyncConf): Readonly<Record<'knet' | 'udpu', number>> {
-  const envelopeBytes = totem.encrypted ? overhead : 0
-  const udpu = Math.min(totem.netmtu, largestUdp) - envelopeBytes
-  return { udpu, knet: spans.has('totem.netmtu') ? udpu : largestUdp - envelopeBytes }
+/** The size of Totem's largest packet. knet fragments packets itself, so only an explicit `netmtu` limits them there. */
+function packetSize(conf: CorosyncConf): number {
+  const { netmtu, encrypted } = conf.totem
+  const limited = Math.min(netmtu, largestUdp)
+  if (usableKnet(conf)) return conf.spans.has('totem.netmtu') ? limited : largestUdp
+  return encrypted ? limited - overhead : limited
 }
 
 /** The quorum options that a reload may change: the fields of `Settings` in `spec/votequorum/votequorum.mu`, in their order. */

@@ -149,8 +149,6 @@ export function createEventLogger(
     SatelliteLeft: fields => `satellite ${(fields as { readonly satellite: NodeId }).satellite} has left`,
     SatelliteIdTaken: fields =>
       `satellite ${(fields as { readonly satellite: NodeId }).satellite} is not adopted: a member of the ring has its nodeid`,
-    OlderParent: fields =>
-      `node ${(fields as { readonly node: NodeId }).node} runs an older Muster: it takes no satellites, and its clients do not see them`,
     RingExhausted: () => 'renewing the ring, whose sequence numbers are nearly used up',
     GatherEntered: fields => `gathering: ${camelCaseToWords((fields as { cause: string }).cause)}`,
   }

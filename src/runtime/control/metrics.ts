@@ -40,7 +40,7 @@ function ringHealth({ status, address, up }: Measured): Sample[] {
   const { links = [] } = status
   const locals = new Map([[0, address], ...links.map(one => [one.link, one.local] as const)])
   return [...locals].map(([number, local]) => {
-    const healthy = links.length === 0 ? up : links.every(one => one.link !== number || one.up || one.udpu)
+    const healthy = links.length === 0 ? up : links.every(one => one.link !== number || one.up)
     return [{ ring_id: status.ring ?? '', node_id: status.node, number, address: local }, Number(healthy)]
   })
 }

@@ -20,7 +20,7 @@ export interface TransportOptions {
   readonly port: number
   readonly blockUnlisted: boolean
   /** Without it, the node uses udpu. */
-  readonly knet?: { readonly settings: KnetSettings; readonly packets: Readonly<Record<'knet' | 'udpu', number>> }
+  readonly knet?: KnetSettings
   /** Encrypts and authenticates datagrams with the keys in these files. Without it, they are sent in clear. */
   readonly sealed?: { readonly cipher: Cipher; readonly keyfiles: readonly string[] }
 }
@@ -51,20 +51,11 @@ export async function openTransport(
     if (host()?.deliver(from, message) === false) transport?.counters.count('no machine handles it')
   }
   const watch = keyWatch(text => log('link', text, 'warning'), system.clock)
-  const udpu = {
-    self,
-    port,
-    addresses,
-    blockUnlisted,
-    codec: evsCodec(protocol),
-    deliver,
-    ...(keys && { envelope }),
-    watch,
-  }
-  if (knet) {
-    const onUdpu = (any: boolean) => host()?.configure('Totempg', { netmtu: knet.packets[any ? 'udpu' : 'knet'] })
-    transport = await system.openKnet({ ...udpu, onUdpu, settings: knet.settings, keys: keys ?? [], log })
-  } else transport = await system.openUdp({ ...udpu, urgent: true, waiting: { clock: system.clock, log } })
+  const common = { self, addresses, codec: evsCodec(protocol), deliver, watch }
+  const udpu = { port, blockUnlisted, urgent: true, waiting: { clock: system.clock, log }, ...(keys && { envelope }) }
+  transport = knet
+    ? await system.openKnet({ ...common, settings: knet, keys: keys ?? [], log })
+    : await system.openUdp({ ...common, ...udpu })
   return transport
 }
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../host/clock.ts'
 import { rateLimitedWarn } from '../host/rate-limit.ts'
-import type { Arrival } from './udp.ts'
+import type { Arrival } from './delivery.ts'
 
 /** After a restart or a change of the key, a peer's datagrams may fail for a moment. */
 const patienceMs = 5_000

@@ -1,19 +1,19 @@
 /*
  * The transports of the Totem ring. This file defines `Transport` and implements udpu; `knet/` implements knet. `codec.ts` encodes
- * Totem messages, `envelope.ts` encrypts udpu, and `sockets.ts` sends datagrams. `tls/` connects booth members.
+ * Totem messages, `envelope.ts` encrypts udpu, `sockets.ts` sends datagrams, and `delivery.ts` hands messages to the host. `tls/`
+ * connects booth members.
  */
 
 import type { Named, NodeId } from '../../core/machine.ts'
-import { witnessSent } from '../host/witness.ts'
 import type { Authkey } from './authkey.ts'
 import type { Codec } from './codec.ts'
+import { type Arrival, createDelivery, type Delivery, type DeliveryOptions } from './delivery.ts'
 import type { Envelope, EnvelopeOptions } from './envelope.ts'
 import type { KnetSettings } from './knet/settings.ts'
 import { isMissingAddress, lateEndpoint, type Waiting } from './late-address.ts'
 import { bindEndpoint, createOutlet, type Endpoint, endpoint, type Outlet, type Traffic } from './sockets.ts'
 
-export interface UdpOptions {
-  readonly self: NodeId
+export interface UdpOptions extends DeliveryOptions {
   readonly port: number
   /** IP addresses by node, this one included. All nodes use one port. */
   readonly addresses: ReadonlyMap<NodeId, string>
@@ -22,18 +22,12 @@ export interface UdpOptions {
   readonly codec: Codec
   /** Creates the encryption layer. Without it, datagrams are plain and compatible with corosync. */
   readonly envelope?: (greet: EnvelopeOptions['greet']) => Envelope
-  /** Defers the node's messages to itself; `setImmediate` without it. */
-  readonly soon?: (run: () => void) => void
   /** Whether the datagrams should overtake bulk traffic. */
   readonly urgent?: boolean
   /** With it, the transport opens although the machine lacks its address, and waits for that. */
   readonly waiting?: Pick<Waiting, 'clock' | 'log'>
   /** Gets each datagram from an unlisted address, before that is dropped. */
   readonly fromUnlisted?: (bytes: Uint8Array, source: string, reply: (bytes: Uint8Array) => void) => void
-  /** Is told what became of each datagram. */
-  readonly watch?: (source: string, arrival: Arrival) => void
-  /** Never called while `send` runs. */
-  readonly deliver: (from: NodeId, message: Named) => void
 }
 
 export interface Transport extends Traffic {
@@ -70,30 +64,25 @@ export async function openUdp(options: UdpOptions): Promise<Transport> {
     if (!waiting || !isMissingAddress(error)) throw error
     return lateEndpoint(bind, addresses, { ...waiting, what: 'link 0', address: addresses.get(self) })
   })
-  const udpu = udpuOver(bound, createOutlet(), options)
+  const udpu = datagramTransport(bound, createOutlet(), options)
   bound.datagrams.listen((bytes, source) => udpu.arrive(udpu.accept(bytes, source), source))
   bound.socket?.on('error', () => udpu.counters.count('socket error'))
   return udpu
 }
 
-/** The message in a datagram, or why it is dropped. */
-export type Arrival = { readonly from: NodeId; readonly message: Named } | string
-
-interface Udpu extends Transport {
+interface DatagramTransport extends Transport, Pick<Delivery, 'arrive'> {
   readonly accept: (bytes: Uint8Array, source: string) => Arrival
-  /** Counts an arrival, and delivers it if it is a message. */
-  readonly arrive: (arrival: Arrival, source: string) => void
 }
 
-/** udpu on a socket that the caller listens to. */
-export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): Udpu {
-  const { self, codec, soon = setImmediate } = options
+/** A transport with one message in each datagram, as in udpu, on an endpoint that the caller listens to. */
+export function datagramTransport(bound: Endpoint, outlet: Outlet, options: UdpOptions): DatagramTransport {
+  const { self, codec } = options
   let end = bound
   const count = outlet.traffic.counters
-  const ownMessages: Named[] = []
   const launch = (to: NodeId, bytes: Uint8Array) => outlet.launch(end, to, bytes)
   const envelope = options.envelope?.(launch)
   let open = true
+  const { arrive, loopBack } = createDelivery(options, outlet.traffic, () => open)
 
   function accept(bytes: Uint8Array, source: string): Arrival {
     const owner = end.owners.get(source)
@@ -112,23 +101,6 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
     const from = decoded.from ?? opened.from
     if (from === undefined) return 'unlisted address'
     return outlet.isCut(from) ? 'cut' : { from, message: decoded.message }
-  }
-
-  function arrive(accepted: Arrival, source: string): void {
-    if (!open) return
-    options.watch?.(source, accepted)
-    count.count(typeof accepted === 'string' ? accepted : 'received')
-    if (typeof accepted !== 'string') options.deliver(accepted.from, accepted.message)
-  }
-
-  /** Delivers a node's messages to itself without the network, in order and after the step that sent them. */
-  function loopBack(message: Named): void {
-    ownMessages.push(message)
-    witnessSent(self)
-    if (ownMessages.length > 1) return
-    soon(() => {
-      for (const one of ownMessages.splice(0)) if (open) options.deliver(self, one)
-    })
   }
 
   function transmit(to: NodeId, message: Named): void {
@@ -174,6 +146,4 @@ export interface LinkStatus {
   readonly up: boolean
   /** The largest IP packet, while it is up. */
   readonly mtu?: number
-  /** The peer uses udpu on this link, so there are no pings. */
-  readonly udpu?: true
 }

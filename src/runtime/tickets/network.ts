@@ -9,7 +9,7 @@ import type { Codec } from '../ring/codec.ts'
 import type { Datagrams } from '../ring/datagrams.ts'
 import { createOutlet, endpoint } from '../ring/sockets.ts'
 import type { LinkOptions, TlsSettings } from '../ring/tls/links.ts'
-import { type Transport, type UdpOptions, udpuOver } from '../ring/udp.ts'
+import { datagramTransport, type Transport, type UdpOptions } from '../ring/udp.ts'
 import { type OfTicket, ofTicket, ticketCodec } from './codec.ts'
 import { answerUnlisted } from './unlisted.ts'
 import { causeOf, claimedSender, faultOf } from './wire.ts'
@@ -178,7 +178,7 @@ async function overTls(
   }
   let end = endpoint({ datagrams }, addresses)
   // This drops a message whose sender is not the member of the certificate.
-  const transport = udpuOver(end, outlet, { ...options, soon: daemon.system.clock.soon })
+  const transport = datagramTransport(end, outlet, { ...options, soon: daemon.system.clock.soon })
   datagrams.listen((bytes, source) => transport.arrive(transport.accept(bytes, source), source))
   const others = (): [NodeId, string][] => [...addresses].filter(([id]) => id !== self)
   daemon.serve([

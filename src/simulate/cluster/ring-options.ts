@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { machineConfigs, packetSizes, settingsOf } from '../../runtime/control/configure.ts'
+import { machineConfigs, settingsOf } from '../../runtime/control/configure.ts'
 import type { Configuration, LoadedConf } from '../../runtime/control/reload.ts'
 import type { Nodes } from '../../runtime/node/peers.ts'
 import type { TransportOptions } from '../../runtime/node/transport.ts'
@@ -23,7 +23,7 @@ export function ringOptionsOf(world: World, site: Site): RingOptions {
     addresses: first.nodes.addresses,
     port: conf.totem.port,
     blockUnlisted: true,
-    ...(settings && { knet: { settings, packets: packetSizes(conf) } }),
+    ...(settings && { knet: settings }),
     configuration: { first, reread: async () => loaded(world, site.currentConf) },
   }
 }

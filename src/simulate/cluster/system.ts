@@ -11,7 +11,7 @@ import type { KnetSettings } from '../../runtime/ring/knet/settings.ts'
 import { openKnet } from '../../runtime/ring/knet/transport.ts'
 import { type bindEndpoint, createOutlet, endpoint } from '../../runtime/ring/sockets.ts'
 import { type Channel, channels, type OpenLinks } from '../../runtime/ring/tls/links.ts'
-import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/udp.ts'
+import { datagramTransport, type Transport, type UdpOptions } from '../../runtime/ring/udp.ts'
 import type { Json } from '../../trace/values.ts'
 import { filesOf } from './delays.ts'
 import { failure } from './disk.ts'
@@ -170,7 +170,7 @@ function repeatLater(world: World, from: Machine, to: Machine, datagram: Datagra
 
 function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>, options: UdpOptions): Transport {
   const datagrams = socketOf(world, process, peers, options, 0)
-  const udpu = udpuOver(endpoint({ datagrams }, options.addresses), createOutlet(), options)
+  const udpu = datagramTransport(endpoint({ datagrams }, options.addresses), createOutlet(), options)
   datagrams.listen((bytes, from) => udpu.arrive(udpu.accept(bytes, from), from))
   return udpu
 }

@@ -63,7 +63,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'GatherEntered', 'DeliveriesStalled', 'Straggling', 'Regular', 'Transitional', tags.ExchangeDecided, 'Deferred', 'NoSpace',
     'NodesCorrected', 'Revised', 'Stale', 'Acknowledged', 'InForce', 'SwitchOnTimedOut', 'LeftSwitchedOff',
     'FencingPostponed', 'GraceExpired', 'ActivationRefused', 'RolesDropped', 'TicketHeldBack', 'PlansDiffer',
-    'PlanFailed', 'SatelliteIdTaken', 'SatelliteLost', 'SatelliteLeft', 'Adopted', 'OlderParent', 'Orphaned',
+    'PlanFailed', 'SatelliteIdTaken', 'SatelliteLost', 'SatelliteLeft', 'Adopted', 'Orphaned',
     'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'HandGrantFound', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
     'Announced', tags.ApplyRequest, 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
     'Deliver', tags.RemoteResult, tags.AttributesChanged, 'FallbackBegun', tags.AmendNodes, tags.RosterChanged, 'LeaseExpired', 'Announce',

@@ -108,7 +108,7 @@ model ConnectionRules of SatelliteRules {
       forall s, k in p.known:
         p.Parent.phase == Acting
           implies (k.owner != NoParent or k.gone) and (not k.gone or k.processes == {} and not k.owner is Held(_, _))
-  always sessionsCoverOpen: forall p in parents: p.open + p.acceptsIds subset keys(p.sessions)
+  always sessionsCoverOpen: forall p in parents: p.open subset keys(p.sessions)
 }
 
 /// A satellite sends two messages, and its connection breaks at any moment.

@@ -47,8 +47,7 @@ export function ringView(
   }
   const own = [...knet.local()].map(([link, address]) => ({ link, address, connected: true, mtu: loopbackMtu }))
   const links = new Map<NodeId, Link[]>([[self, own]])
-  for (const { node: id, link, address, up, udpu } of knet.links()) {
-    const connected = up || (udpu === true && joined.has(id))
+  for (const { node: id, link, address, up: connected } of knet.links()) {
     links.set(id, [...(links.get(id) ?? []), { link, address, connected, mtu: knet.dataMtu(id, link) }])
   }
   return { self, knet: true, links }

@@ -85,11 +85,9 @@ export function statistics(
   }
 }
 
-/** A peer that uses udpu has no knet link. */
 function linkKeys({ knet }: Pick<Transport, 'knet'>): (readonly [string, Value])[] {
   if (!knet) return []
-  return knet.links().flatMap(({ node, link, up, udpu }) => {
-    if (udpu) return []
+  return knet.links().flatMap(({ node, link, up }) => {
     const figures = { enabled: u8(1), connected: u8(up), mtu: u32(knet.dataMtu(node, link)) }
     return Object.entries(figures).map(
       ([name, value]) => [`stats.knet.node${node}.link${link}.${name}`, value] as const,

@@ -182,18 +182,6 @@ describe('two ends of knet', () => {
     expect(pair.say('a')).toEqual(['a'])
   })
 
-  test('a peer that uses udpu is answered over udpu, until a link is up', () => {
-    const pair = new Pair()
-    const overUdpu = () => pair.node(1).send([2], Buffer.from('a'), true)
-    expect(pair.node(1).admitsUdpu(2)).toBe(false)
-    pair.passes = () => false
-    pair.wait(5000)
-    expect([overUdpu(), pair.node(1).admitsUdpu(2), overUdpu()]).toEqual([[], true, [2]])
-    pair.passes = () => true
-    pair.wait(3000)
-    expect(overUdpu()).toEqual([])
-  })
-
   test('replayed, reflected, modified, truncated or extended datagrams change nothing', () => {
     const pair = new Pair()
     for (const size of [1, 100, 5000]) pair.say('x'.repeat(size))

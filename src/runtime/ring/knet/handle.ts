@@ -75,16 +75,11 @@ export class Handle {
     this.machines = createMachines(self, settings, clock, output => this.#perform(output))
   }
 
-  /** Sends a message over knet. Returns the receivers to which the caller must send it over udpu. */
-  send(receivers: readonly NodeId[], message: Uint8Array, broadcast: boolean): readonly NodeId[] {
-    let overUdpu: readonly NodeId[] = []
+  send(receivers: readonly NodeId[], message: Uint8Array, broadcast: boolean): void {
     for (const output of this.machines.ask(submit({ kind: 'Submit', receivers: setOf(receivers) }))) {
-      if (output.kind === 'Carry') {
-        overUdpu = output.overUdpu.items
-        this.#carry(output, message, broadcast)
-      } else this.#perform(output)
+      if (output.kind === 'Carry') this.#carry(output, message, broadcast)
+      else this.#perform(output)
     }
-    return overUdpu
   }
 
   /** Processes a datagram that arrived on this link from the address of `peer`. */
@@ -99,21 +94,6 @@ export class Handle {
     const path = pathOf({ peer, link })
     if (frame.kind === 'data') return this.#data(path, frame)
     return 'time' in frame ? this.#heartbeat(path, frame) : this.#probe(path, frame)
-  }
-
-  /** Whether a message that this peer sent over udpu is accepted. */
-  admitsUdpu(peer: NodeId): boolean {
-    const known = this.speaksUdpu(peer)
-    const admitted = this.machines
-      .ask(make<spec.GotUdpu>({ kind: 'GotUdpu', peer }))
-      .some(output => output.kind === 'Accepted')
-    if (admitted && !known)
-      this.#options.log('udpu', `node ${peer} uses udpu; replying over udpu until it switches to knet`)
-    return admitted
-  }
-
-  speaksUdpu(peer: NodeId): boolean {
-    return this.machines.links().udpu.has(peer)
   }
 
   /** The size of the largest IP packet on a link, or `undefined` while the link is down. */

@@ -1,7 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { Evs } from '../../../../gen/totem/evs.ts'
 import { rec } from '../../../core/value.ts'
-import { authkey } from '../authkey.ts'
 import { evsCodec } from '../codec.ts'
 import { openUdp, type Transport } from '../udp.ts'
 import type { KnetSettings } from './settings.ts'
@@ -15,11 +14,11 @@ const soon = (check: () => void) => vi.waitFor(check, { timeout: 20_000, interva
 const opened: Transport[] = []
 afterEach(() => Promise.all(opened.splice(0).map(one => one.close())))
 
-function settingsOf(nodes: number[], hash: 'none' | 'sha1' = 'none'): KnetSettings {
+function settingsOf(nodes: number[]): KnetSettings {
   const timers = { pingInterval: 200, pingTimeout: 60_000, pongCount: 0 }
   return {
     mode: 'passive',
-    crypto: { cipher: 'none', hash },
+    crypto: { cipher: 'none', hash: 'none' },
     compression: { model: 'none', threshold: 100 },
     pmtudInterval: 30_000,
     mtu: undefined,
@@ -29,12 +28,12 @@ function settingsOf(nodes: number[], hash: 'none' | 'sha1' = 'none'): KnetSettin
 }
 
 async function open(self: number, nodes: number[], over: 'knet' | 'udpu' = 'knet') {
-  const [heard, onUdpu] = [vi.fn(), vi.fn()]
+  const heard = vi.fn()
   const udpu = { self, port, addresses: on(0, nodes), blockUnlisted: true, codec: evsCodec(Evs), deliver: heard }
-  const knet = { ...udpu, settings: settingsOf(nodes), keys: [], log: () => undefined, onUdpu }
+  const knet = { ...udpu, settings: settingsOf(nodes), keys: [], log: () => undefined }
   const transport = await (over === 'knet' ? openKnet(knet) : openUdp(udpu))
   opened.push(transport)
-  return { ...transport, heard, onUdpu }
+  return { ...transport, heard }
 }
 
 async function relink({ knet }: Transport, settings: KnetSettings): Promise<void> {
@@ -72,14 +71,9 @@ test('a link is added and the first one removed, and a link that cannot be bound
   expect(up(one)).toEqual([[0, true]])
 })
 
-test('a peer that uses udpu is answered over udpu, but not once encryption is turned on', async () => {
+test('a udpu datagram is counted and dropped', async () => {
   const [one, two] = [await open(1, [1, 2]), await open(2, [1, 2], 'udpu')]
   two.send(1, message)
-  await soon(() => expect(one.onUdpu).toHaveBeenCalledWith(true))
-  one.send(2, message)
-  await soon(() => expect(two.heard).toHaveBeenCalledWith(1, message))
-  one.rekey([authkey(Buffer.alloc(128))], settingsOf([1, 2], 'sha1'))
-  two.send(1, message)
-  await soon(() => expect(Object.keys(one.counters.all()).join()).toMatch(/no frame of knet|not authentic/))
-  expect(one.heard).toHaveBeenCalledTimes(1)
+  await soon(() => expect(one.counters.all()).toMatchObject({ 'no frame of knet': 1 }))
+  expect(one.heard).not.toHaveBeenCalled()
 })

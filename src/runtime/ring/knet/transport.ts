@@ -1,22 +1,19 @@
 import type { Named, NodeId } from '../../../core/machine.ts'
 import { after } from '../../host/timer.ts'
 import type { Authkey } from '../authkey.ts'
-import type { Datagrams } from '../datagrams.ts'
-import { bindEndpoint, createOutlet, type Endpoint, endpoint } from '../sockets.ts'
-import { type Arrival, type LinkStatus, type Relinking, type Transport, type UdpOptions, udpuOver } from '../udp.ts'
+import { type Arrival, createDelivery, type DeliveryOptions } from '../delivery.ts'
+import { bindEndpoint, createOutlet, type Endpoint } from '../sockets.ts'
+import type { LinkStatus, Relinking, Transport, UdpOptions } from '../udp.ts'
 import { Handle } from './handle.ts'
 import { secretsOf } from './keyring.ts'
 import { addressLinks, bindLinks, closeLinks, type LinkEndpoints } from './link-sockets.ts'
 import type { Clock } from './machines.ts'
 import { type KnetSettings, type Log, optionalLinks } from './settings.ts'
 
-/** The inherited `UdpOptions` apply to peers that use udpu on link 0. */
-export interface KnetOptions extends UdpOptions {
+export interface KnetOptions extends DeliveryOptions, Pick<UdpOptions, 'addresses' | 'codec'> {
   readonly settings: KnetSettings
   readonly keys: readonly Authkey[]
   readonly log: Log
-  /** Called when the first peer starts to use udpu, and when the last one stops. */
-  readonly onUdpu: (any: boolean) => void
   /** The real sockets and clock by default. */
   readonly system?: KnetSystem
 }
@@ -51,12 +48,10 @@ interface KnetTransport extends Transport {
 function connect(endpoints: LinkEndpoints, options: KnetOptions): KnetTransport {
   const { self, codec, log, system = realSystem } = options
   let { settings, addresses: nodes } = options
-  let { crypto } = settings
   let open = true
-  let anyUdpu = false
   const outlet = createOutlet()
   const { count } = outlet.traffic.counters
-  const udpu = udpuOver(endpoint({ datagrams: overLink0(endpoints) }, nodes), outlet, options)
+  const { arrive, loopBack } = createDelivery(options, outlet.traffic, () => open)
   const bound = (): KnetSettings => ({ ...settings, links: settings.links.filter(one => endpoints.has(one.link)) })
   const handle = new Handle({
     self,
@@ -70,7 +65,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): KnetTransport 
   function multicast(to: readonly NodeId[], message: Named): void {
     if (!open) return
     const peers = to.filter(node => node !== self)
-    if (peers.length < to.length) udpu.send(self, message)
+    if (peers.length < to.length) loopBack(message)
     if (peers.length === 0) return
     const encoded = codec.encode(message, self)
     if ('unsendable' in encoded) {
@@ -79,20 +74,15 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): KnetTransport 
     }
     const broadcast = message.kind !== 'Token' && message.kind !== 'CommitToken'
     const bytes = broadcast ? encoded.bytes : withTarget(encoded.bytes, peers[0] as NodeId)
-    for (const peer of handle.send(peers, bytes, broadcast)) if (udpuAllowed()) udpu.send(peer, message)
+    handle.send(peers, bytes, broadcast)
   }
-
-  /** udpu must not bypass encryption that a reload has turned on. */
-  const udpuAllowed = () => options.envelope !== undefined || crypto.hash === 'none'
 
   function accept(link: number, datagram: Uint8Array, source: string): Arrival {
     const from = endpoints.get(link)?.owners.get(source)
-    if (from === undefined)
-      return options.blockUnlisted ? 'unlisted address' : acceptUdpu(link, datagram, source, 'unlisted address')
+    if (from === undefined) return 'unlisted address'
     if (from === self) return 'sender is not who it says'
     if (outlet.isCut(from)) return 'cut'
     const bytes = handle.receive(link, from, datagram)
-    if (bytes === 'not authentic' || bytes === 'no frame of knet') return acceptUdpu(link, datagram, source, bytes)
     if (typeof bytes === 'string') return bytes
     const decoded = codec.decode(bytes)
     if ('refused' in decoded) return decoded.refused
@@ -100,25 +90,9 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): KnetTransport 
     return (targetOf(bytes) || self) === self ? { from, message: decoded.message } : 'for another node'
   }
 
-  function acceptUdpu(link: number, datagram: Uint8Array, source: string, otherwise: string): Arrival {
-    if (link !== 0 || !udpuAllowed()) return otherwise
-    const arrival = udpu.accept(datagram, source)
-    if (typeof arrival === 'string') return arrival === 'greeting' ? arrival : otherwise
-    const listed = arrival.from !== self && endpoints.get(0)?.addresses.has(arrival.from)
-    return listed && handle.admitsUdpu(arrival.from) ? arrival : otherwise
-  }
-
-  function arrive(arrival: Arrival, source: string): void {
-    const any = handle.machines.links().udpu.items.length > 0
-    if (any !== anyUdpu) options.onUdpu(any)
-    anyUdpu = any
-    udpu.arrive(arrival, source)
-  }
-
   function readdress(now: Endpoint['addresses']): void {
     nodes = now
     addressLinks(endpoints, settings, nodes)
-    udpu.readdress(endpoints.get(0)?.addresses ?? nodes)
     handle.relink(bound(), nodes.keys())
   }
 
@@ -159,11 +133,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): KnetTransport 
     send: (to, message) => multicast([to], message),
     readdress,
     rereadMtus,
-    rekey: (keys, now = settings) => {
-      crypto = now.crypto
-      udpu.rekey(keys)
-      handle.rekey(secretsOf(now, keys))
-    },
+    rekey: (keys, now = settings) => handle.rekey(secretsOf(now, keys)),
     knet: {
       multicast,
       prepare,
@@ -176,21 +146,8 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): KnetTransport 
       if (!open) return
       open = false
       handle.machines.stop()
-      await Promise.all([udpu.close(), closeLinks(endpoints)])
+      await closeLinks(endpoints)
     },
-  }
-}
-
-/** Lets udpu send over the current socket of link 0, which a reload may close. */
-function overLink0(endpoints: LinkEndpoints): Datagrams {
-  return {
-    send: (datagram, address, onSent) => {
-      const end = endpoints.get(0)
-      if (end) end.datagrams.send(datagram, address, onSent)
-      else onSent(new Error('there is no link 0'))
-    },
-    listen: () => undefined,
-    close: () => Promise.resolve(),
   }
 }
 
@@ -211,7 +168,6 @@ function linksOf(self: NodeId, endpoints: LinkEndpoints, handle: Handle): LinkSt
           local: addresses.get(self) ?? '',
           up: mtu !== undefined,
           ...(mtu !== undefined && { mtu }),
-          ...(link === 0 && handle.speaksUdpu(node) && { udpu: true }),
         }
       }),
   )

@@ -4,7 +4,6 @@ import type { Named, NodeId } from '../../../core/machine.ts'
 import { mapOf, rec } from '../../../core/value.ts'
 import { isElement, printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
-import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
 import type { ServedHost } from '../../daemon/daemon.ts'
 import { savedOn } from '../../host/background-saves.ts'
 import { digestOf, partsOf, sections, select, withCopy } from './copy.ts'
@@ -131,8 +130,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
     async function read(): Promise<Signal> {
       const before = await cluster().read()
       const { copy: own } = select(before, ticket)
-      // A sender of an earlier release includes the holds of its restarts.
-      const received = withoutRestartHolds(copyIn(offer.xml))
+      const received = copyIn(offer.xml)
       const copy = withLocalValues(received, valuesFor(received), own)
       const [hidden, offered] = [[...localValues(), ...markedIn(received)], digestOf(copy)]
       const after = withRecord(withCopy(before, ticket, copy), ticket, { ...offer, digest: offered })
