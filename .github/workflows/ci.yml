@@ -17,6 +17,9 @@ jobs:
       image: node:24-bookworm
       options: --privileged --init --shm-size 1g
     steps:
+      # The test of the rolling upgrade builds the previous release.
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { chmodSync, copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { makeTrialCertificates } from '../../../src/runtime/ring/tls/trial-certificates.ts'
-import { builtRelease } from '../installed/releases.ts'
+import { builtRelease, previousCommit } from '../installed/releases.ts'
 import {
   a,
   addresses,
@@ -203,9 +203,9 @@ async function wipedAndLost({ registry, members, checks, install }: Scene): Prom
   await members.ownedBy(b)
 }
 
-/** Members of 0.5.0 vote, own and hand over beside ours, and are upgraded one by one with their state. */
-const earlierRelease: Scenario['play'] = async (checks, folder) => {
-  const built = await builtRelease('7201566a')
+/** Members of the previous release vote, own and hand over beside ours, and are upgraded one by one with their state. */
+const rollingUpgrade: Scenario['play'] = async (checks, folder) => {
+  const built = await builtRelease(previousCommit)
   chmodSync(path.dirname(built), 0o755)
   await Members.with(checks, folder, async members => {
     const registry = new Registry(members, checks)
@@ -216,21 +216,21 @@ const earlierRelease: Scenario['play'] = async (checks, folder) => {
     await members.ask(a, { do: 'ticket-grant', ticket: 'shop' })
     await members.ownedBy(a)
     await members.keeps(a, () => upgrade(b))
-    await members.logs(b, /127.0.0.11 runs boothd or an earlier release/)
+    await registry.agreeOn(addresses)
     members.split([a])
     await members.ownedBy(b)
     await members.keeps(b, async () => members.isolate())
     await registry.run(b, 'ticket release shop')
     await members.ownedBy(a)
-    checks.expect('the earlier release drops no message', !members.log(a).includes('dropped'), members.log(a))
+    checks.expect('the previous release drops no message', !members.log(a).includes('dropped'), members.log(a))
     await upgrade(a)
     await members.ownedBy(b)
     const four = [...addresses, secondArbitrator]
     await members.keeps(b, async () => {
-      await registry.reload([a, b], four)
-      for (const one of [arbitrator, secondArbitrator]) registry.write(one, four)
+      await registry.reload(addresses, four)
+      registry.write(secondArbitrator, four)
       await registry.start(secondArbitrator)
-      await members.logs(b, /127.0.0.13 has to be upgraded/)
+      await registry.agreeOn(four)
       await upgrade(arbitrator)
       await registry.agreeOn(four)
     })
@@ -240,7 +240,7 @@ const earlierRelease: Scenario['play'] = async (checks, folder) => {
 export const memberChangeScenarios: Readonly<Record<string, Scenario>> = {
   members_change: { play: playing(procedures) },
   members_change_tls: { nightly: true, play: playing(procedures, true) },
-  members_earlier_release: { nightly: true, play: earlierRelease },
+  members_rolling_from_previous: { nightly: true, play: rollingUpgrade },
   members_wiped_and_lost: { nightly: true, play: playing(wipedAndLost) },
   members_reload_tickets: { play: playing(tickets) },
   members_new_ca: { play: playing(newAuthority, true) },

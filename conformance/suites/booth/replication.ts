@@ -83,7 +83,7 @@ class Sites {
       ...['--config', '/run/lab/booth.conf', '--registry', '--state', memberState],
       ...['--tls', `/run/lab/tls/${addressOf(host.id)}`],
       ...(stack ? ['--replication', `/run/lab/${host.name}.replication`] : []),
-      ...(stack?.kind === 'muster' ? ['--cib', nodeState] : []),
+      ...(stack?.kind === 'muster' ? ['--site-state', nodeState] : []),
     ]
     await host.daemon('member', ...cli, 'node', ...flags)
     await this.#checks.until(`the member on ${host.name} is connected`, async () => {

@@ -21,11 +21,11 @@ export const datesAfterRestart: Scenario = {
     await c.active('recent', c.last)
     c.expect('it starts with the parameter of today', /^recent\tstart\t.*label=recent/m.test(c.last.log('agent-calls')))
     const check = undisturbed(c)
-    await c.first.shell('muster resources --maintenance on --wait')
+    await c.first.shell('muster maintenance on --wait')
     await Promise.all(c.hosts.map(host => c.stop(host)))
     await c.start(...c.hosts)
     await c.idle()
-    await c.first.shell('muster resources --maintenance off --wait')
+    await c.first.shell('muster maintenance off --wait')
     await c.idle()
     check()
     return { fenced: [] }

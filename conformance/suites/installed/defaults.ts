@@ -37,7 +37,7 @@ export const defaults: readonly Scenario[] = [
       await c.served(c.last)
       await c.active('db', c.host(2))
       await c.idle()
-      await prints(c, c.first, 'muster resources', /web.*Started op3/)
+      await prints(c, c.first, 'muster resource status', /web.*Started op3/)
       await prints(c, c.first, 'muster quorum', /Quorate: +Yes/)
       await prints(c, c.first, 'runuser -u nobody -- muster status', /permission denied/)
       await c.first.shell('systemctl reload muster')
@@ -68,13 +68,13 @@ export const defaults: readonly Scenario[] = [
       await logs(c, c.last, /node 3: started/)
       await c.last.shell('ip link set eth0 up')
       await c.idle()
-      await prints(c, c.first, 'muster resources', /there is no fence device/)
-      await c.first.shell(`muster resources --replace ${firstCib}`)
+      await prints(c, c.first, 'muster resource status', /there is no fence device/)
+      await c.first.shell(`muster cib replace ${firstCib} --force`)
       await c.served(c.last)
 
       await c.last.shell('systemctl restart muster')
       await c.idle()
-      await prints(c, c.last, 'muster resources', /web.*Started op[12]/)
+      await prints(c, c.last, 'muster resource status', /web.*Started op[12]/)
       await prints(c, c.last, 'muster node; echo $?', /already running.*\n1$/)
       return { fenced: [] }
     },
@@ -90,7 +90,7 @@ export const defaults: readonly Scenario[] = [
       for (const host of [c.first, c.last])
         await host.shell(`mount --bind ${path.dirname(conf)} /etc/booth
           cp '${units[1]}' /etc/systemd/system
-          echo 'MUSTER_TICKET_OPTIONS="--cib /var/lib/muster"' >>/etc/default/muster
+          echo 'MUSTER_TICKET_OPTIONS="--site-state /var/lib/muster"' >>/etc/default/muster
           systemctl start muster-ticket`)
       await prints(c, c.first, 'muster ticket grant shop --immediate; muster ticket list', /shop: 10\.77\.0\.1/)
       await c.active('db', c.first)

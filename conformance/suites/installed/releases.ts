@@ -20,9 +20,17 @@ export const builtRelease: (commit: string) => Promise<string> = memoised(async 
   return folder
 })
 
-/** An earlier release has no trace store, so its nodes write a file with the name of the commit. */
-export async function release(commit: string): Promise<Stack> {
-  return muster(commit, await builtRelease(commit), `${commit}.jsonl`)
+/** The commit of the release before this one, the only one with which daemons of this checkout can work together. */
+export const previousCommit = '38caf165'
+
+/** The builds of 0.1.0, whose state folders the suites open after an upgrade of all daemons at once. */
+export const firstCommits: readonly string[] = ['ffd3991', 'da85fb7', 'dc21f0e0']
+
+/** A build of 0.1.0, which has a command of its own for replacing the CIB. `trace` is as for `muster`. */
+export async function firstRelease(commit: string, trace?: string): Promise<Stack> {
+  const folder = await builtRelease(commit)
+  const resources = [process.execPath, `${folder}/dist/src/cli/main.js`, 'resources', '--state', '/var/lib/muster']
+  return { ...muster(commit, folder, trace), replace: (host, cib) => host.run(...resources, '--replace', cib) }
 }
 
 /** What a node of `builtSuccessor` logs when it receives the new message, before the sender's id. */

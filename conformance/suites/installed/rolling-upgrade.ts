@@ -6,7 +6,7 @@ import { web, withWitness } from '../services/cib.ts'
 import { Cluster } from '../services/cluster.ts'
 import type { Scenario } from '../services/scenario.ts'
 import { logs, prints, undisturbed } from './expectations.ts'
-import { builtRelease, builtSuccessor, greeting } from './releases.ts'
+import { builtRelease, builtSuccessor, greeting, previousCommit } from './releases.ts'
 
 /** Replaces the release of one node, as the manual says. Its state folder stays. */
 async function switchTo(release: Cluster, host: Host): Promise<void> {
@@ -17,7 +17,7 @@ async function switchTo(release: Cluster, host: Host): Promise<void> {
 }
 
 function usesProtocol(c: Cluster, host: Host, version: number): Promise<void> {
-  return prints(c, host, 'muster resources --json', new RegExp(`"protocol": ?${version}\\b`))
+  return prints(c, host, 'muster resource status --json', new RegExp(`"protocol": ?${version}\\b`))
 }
 
 /** Upgrades the nodes of `c`, which speak `protocol`, one at a time. Halfway, one loses its power and another goes back. */
@@ -33,7 +33,7 @@ async function upgradeInTurn(c: Cluster, next: Cluster, protocol: number, nextPr
   const check = undisturbed(c)
   await switchTo(next, one)
   await usesProtocol(c, one, protocol)
-  await prints(c, one, 'muster resources', /earlier release/)
+  if (nextProtocol > protocol) await prints(c, one, 'muster resource status', /earlier release/)
   check()
   await next.replace(withWitness(web(3), 'by-new', 2), one)
   await c.active('by-new', two)
@@ -58,21 +58,15 @@ async function upgradeInTurn(c: Cluster, next: Cluster, protocol: number, nextPr
   await c.served(...c.hosts)
 }
 
-/** From a real build of an earlier release. */
-function fromRelease(version: string, commit: string, protocol: number): Scenario {
-  return {
-    name: `upgrade_${commit}`,
-    nodes: [3],
-    async run(c) {
-      await upgradeInTurn(
-        new Cluster(c.lab, installedMuster(version, await builtRelease(commit))),
-        c,
-        protocol,
-        protocolVersion,
-      )
-      return { fenced: [c.last] }
-    },
-  }
+/** From a real build of 0.7.0, which has controller protocol 11. */
+const fromPrevious: Scenario = {
+  name: 'rolling_from_previous',
+  nodes: [3],
+  async run(c) {
+    const previous = new Cluster(c.lab, installedMuster('previous', await builtRelease(previousCommit)))
+    await upgradeInTurn(previous, c, 11, protocolVersion)
+    return { fenced: [c.last] }
+  },
 }
 
 /** To a release with one more message. */
@@ -92,9 +86,4 @@ const toSuccessor: Scenario = {
   },
 }
 
-export const rollingUpgrades: readonly Scenario[] = [
-  fromRelease('0.4.2', 'f28fc319', 8),
-  fromRelease('0.5.0', '7201566a', 9),
-  fromRelease('0.6.0', 'eee2db0e', 10),
-  toSuccessor,
-]
+export const rollingUpgrades: readonly Scenario[] = [fromPrevious, toSuccessor]

@@ -36,7 +36,7 @@ export const setups: readonly Scenario[] = [
       await c.idle(rest)
       unchanged = undisturbed(c)
       await everywhere(c, rest, /Expected votes: +2[\s\S]*Flags: +2Node Quorate/)
-      await prints(c, third, `muster cib | grep -c 'uname="${leaving.name}"'`, /^0$/)
+      await prints(c, third, `muster cib export | grep -c 'uname="${leaving.name}"'`, /^0$/)
       unchanged()
 
       const [lost, survivor] = c.isActive('db', third) ? [third, rest[0] as Host] : [rest[0] as Host, third]

@@ -31,7 +31,7 @@ export function installed(): Promise<SuiteResult> {
       ...defaults,
     ],
     compared: [exporter],
-    defaultScenarios: 'defaults,watchdog_partition,status_page,takeover,gate_confirmation',
+    defaultScenarios: 'defaults,watchdog_partition,status_page,takeover,gate_confirmation,rolling_from_previous',
     nightlyStacks: 'muster',
     labs: 4,
     musterOf: installedMuster,

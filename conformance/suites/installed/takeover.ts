@@ -35,7 +35,7 @@ async function thereAndBack(c: Cluster, before: Cluster, unchanged: () => Promis
   c.expect(`only the fence device is started: ${[...actions]}`, /^\* Start +power$/.test([...actions].join()))
   await c.idle()
   await unchanged()
-  await c.first.shell('muster resources --meta power priority=7 --wait')
+  await c.first.shell('muster resource meta power priority=7 --wait')
 
   const back = blocksOf('takeover.md', 'Back to Pacemaker')
   await follow(c, back.slice(0, -1))

@@ -1,25 +1,18 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import type { Host } from '../../lab/hosts/host.ts'
+import { muster } from '../../lab/hosts/muster.ts'
 import { traceFiles } from '../../lab/hosts/recheck.ts'
-import { firstCib } from '../../lab/hosts/stack.ts'
 import { assertRechecked, recheckFiles } from '../../lab/recheck.ts'
 import { type Configuration, clone, roleMonitors, web, withWitness, witness } from '../services/cib.ts'
 import { Cluster } from '../services/cluster.ts'
 import type { Scenario } from '../services/scenario.ts'
-import { logs, nginxPid, prints, undisturbed } from './expectations.ts'
-import { release } from './releases.ts'
+import { nginxPid, prints, undisturbed } from './expectations.ts'
+import { builtRelease, firstCommits, firstRelease } from './releases.ts'
 
 const services: Configuration = {
   ...web(3),
   resources: [...web(3).resources, clone('db-clone', witness('db', roleMonitors), { promotable: true })],
   attributes: { 3: { 'master-db': 10 } },
-}
-
-/** The same hosts, with the services running under an earlier release. */
-async function runningOn(commit: string, c: Cluster, configuration: Configuration): Promise<Cluster> {
-  const old = new Cluster(c.lab, await release(commit))
-  await old.up(configuration)
-  return old
 }
 
 /** Without a first CIB, so that whatever runs comes from the state folder. */
@@ -34,7 +27,9 @@ function upgrade(commit: string): Scenario {
     nodes: [3],
     clones: ['db'],
     async run(c) {
-      const old = await runningOn(commit, c, services)
+      // These builds have no trace store, so their nodes write a file.
+      const old = new Cluster(c.lab, await firstRelease(commit, `${commit}.jsonl`))
+      await old.up(services)
       const changed = withWitness(services, 'added', 1)
       await old.replace(changed)
       await c.active('added', c.first)
@@ -51,7 +46,7 @@ function upgrade(commit: string): Scenario {
       await c.idle(c.others)
       await c.start(c.last)
       await c.idle()
-      await prints(c, c.first, 'muster resources', /added.*op1[\s\S]*maintenance-mode is on/)
+      await prints(c, c.first, 'muster resource status', /added.*op1[\s\S]*maintenance-mode is on/)
       await c.replace(changed)
       await c.idle()
       await c.served(c.last)
@@ -68,56 +63,41 @@ function upgrade(commit: string): Scenario {
   }
 }
 
-/** An operator upgrades one node at a time, without maintenance mode. */
-function mixedRing(commit: string): Scenario {
-  return {
-    name: `mixed_${commit}`,
-    nodes: [3],
-    async run(c) {
-      const old = await runningOn(commit, c, withWitness(web(3), 'db', 3))
-      // Only the trace stores are checked.
-      for (const host of c.hosts) writeFileSync(host.disk('etc/default/muster'), '')
-      const check = undisturbed(c)
-      const standsStill = async (): Promise<void> => {
-        await prints(c, c.first, 'muster resources', /op3 runs an incompatible release/)
-        await prints(c, c.first, `muster resources --replace ${firstCib}`, /runs an incompatible release/)
-        await c.stays('no node is fenced, also after the startup timeout', () => c.lab.power.requests.length === 0, 30)
-        await old.reports(c.last, 'that it is not idle', ({ idle }) => !idle)
-        check()
-      }
+/** A node of 0.6.0 is in the ring from its beginning. Resources start and a lost node is fenced only once that node is upgraded. */
+const incompatibleMember: Scenario = {
+  name: 'incompatible_member',
+  nodes: [3],
+  async run(c) {
+    const [one, two, three] = c.hosts as [Host, Host, Host]
+    const old = new Cluster(c.lab, muster('0.6.0', await builtRelease('eee2db0e')))
+    await c.install(withWitness(web(3), 'db', 3))
+    // Only the trace stores are checked.
+    for (const host of c.hosts) writeFileSync(host.disk('etc/default/muster'), '')
+    const isPassive = (): boolean =>
+      c.lab.power.requests.length === 0 && c.lab.active('db').length === 0 && c.lab.active('http').length === 0
+    const namesOldNode = (host: Host): Promise<void> =>
+      prints(c, host, 'muster resource status', /^(?=[\s\S]*op3 runs an incompatible release)(?=[\s\S]*0\.7\.0)/)
 
-      await old.stop(c.first)
-      await install(c, c.first)
-      await c.start(c.first)
-      await logs(c, c.first, /op2 runs an incompatible release/)
-      await standsStill()
-      c.expect('an old node acknowledges no change', !(await old.tryReplace(c.last, withWitness(web(3), 'db', 3))))
+    // In this order, every quorate ring has the old node.
+    await old.start(three)
+    await c.start(one)
+    await namesOldNode(one)
+    await c.stays('nothing is started or fenced, also after the startup timeout', isPassive, 30)
+    await c.start(two)
+    await namesOldNode(two)
+    await c.stays('the complete ring starts nothing', isPassive, 10)
+    await c.powerOff(two)
+    await c.stays('the lost node is not fenced', isPassive, 20)
 
-      await c.stop(c.first)
-      await old.idle(c.hosts.slice(1))
-      check()
-
-      await c.start(c.first)
-      await logs(c, c.first, /(op2 runs an incompatible release[\s\S]*){2}/)
-      // No ring takes its shutdown, so it needs a second SIGTERM.
-      await c.host(2).signal('muster', 'TERM')
-      await logs(c, c.host(2), /at once/)
-      await old.stop(c.host(2))
-      await install(c, c.host(2))
-      await c.start(c.host(2))
-      await standsStill()
-
-      // The new majority knows nothing of the old node, and must not start its resources before it is fenced.
-      c.isolate(c.last)
-      await c.fenced(c.last)
-      await c.served(...c.others)
-      await c.idle(c.others)
-      return { fenced: [c.last] }
-    },
-  }
+    await old.signal(three, 'KILL')
+    await c.until('the old node has exited', () => !three.runs('muster'))
+    await c.start(three)
+    await c.fenced(two)
+    await c.served(three)
+    await c.active('db', three)
+    await c.idle([one, three])
+    return { fenced: [two] }
+  },
 }
 
-export const upgrades: readonly Scenario[] = ['ffd3991', 'da85fb7', 'dc21f0e0'].flatMap(commit => [
-  upgrade(commit),
-  mixedRing(commit),
-])
+export const upgrades: readonly Scenario[] = [...firstCommits.map(upgrade), incompatibleMember]

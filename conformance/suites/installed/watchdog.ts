@@ -24,7 +24,7 @@ function equip(c: Cluster, named: readonly Host[] = c.hosts): readonly StandInWa
 
 async function armed(c: Cluster, watchdogs: readonly StandInWatchdog[]): Promise<void> {
   await c.until('the watchdogs run', () => watchdogs.every(one => one.running))
-  await prints(c, c.first, 'muster resources', /^(?![\s\S]*No watchdog is known)[\s\S]*Started/)
+  await prints(c, c.first, 'muster resource status', /^(?![\s\S]*No watchdog is known)[\s\S]*Started/)
 }
 
 /** `play` checks that the service is never active twice, so the reset came first. */
@@ -55,7 +55,7 @@ async function notCountedOn(c: Cluster): Promise<Ending> {
   c.isolate(c.last)
   await c.stays('nothing is reset or taken over', () => c.last.powered && !c.isActive(address, ...c.others), 60)
   await c.powerOff(c.last)
-  await c.first.shell('muster resources --confirm-fenced op3')
+  await c.first.shell('muster fence confirm op3')
   await c.served(...c.others)
   return { fenced: [] }
 }
@@ -70,7 +70,7 @@ export const watchdogs: readonly Scenario[] = [
       await c.start(...c.hosts)
       await c.idle()
       c.expect('no device is opened before the CIB asks for it', !watchdogs.some(one => one.starts > 0))
-      await c.first.shell('muster resources --property stonith-watchdog-timeout=-1 have-watchdog=true')
+      await c.first.shell('muster property set stonith-watchdog-timeout=-1 have-watchdog=true')
       await c.served(c.last)
       await armed(c, watchdogs)
       c.isolate(c.last)
@@ -128,7 +128,7 @@ export const watchdogs: readonly Scenario[] = [
       await armed(c, watchdogs)
       check()
 
-      await c.first.shell('muster resources --property stonith-watchdog-timeout=0')
+      await c.first.shell('muster property set stonith-watchdog-timeout=0')
       await c.until('the watchdogs stop', () => watchdogs.every(one => !one.running))
       for (const host of c.hosts) await c.stop(host)
       await c.stays('no host is reset', () => c.hosts.every(host => host.powered), 3 * deviceSeconds)
@@ -141,7 +141,7 @@ export const watchdogs: readonly Scenario[] = [
     async run(c) {
       const watchdogs = equip(c)
       await c.up(selfFencing({ 'stonith-watchdog-timeout': `${2 * deviceSeconds}s` }))
-      await prints(c, c.last, 'muster resources', /needs a stonith-watchdog-timeout of at least \d+s/)
+      await prints(c, c.last, 'muster resource status', /needs a stonith-watchdog-timeout of at least \d+s/)
       const ending = await notCountedOn(c)
       c.expect('no device was opened', !watchdogs.some(one => one.starts > 0))
       return ending
@@ -153,7 +153,7 @@ export const watchdogs: readonly Scenario[] = [
     async run(c) {
       const watchdogs = equip(c, c.others)
       await c.up(selfFencing())
-      await prints(c, c.first, 'muster resources', /No watchdog is known to be armed on op3/)
+      await prints(c, c.first, 'muster resource status', /No watchdog is known to be armed on op3/)
       const ending = await notCountedOn(c)
       c.expect('the device that was not named was not opened', watchdogs.at(-1)?.starts === 0)
       return ending

@@ -6,10 +6,9 @@ import path from 'node:path'
 import { runScenario } from '../../../src/simulate/scenario.ts'
 import { linkMachines, loadSources, packageRoot, readSources, shippedFolder } from '../../../src/spec-loader/load.ts'
 import { command } from '../../lab/command.ts'
+import { previousCommit } from '../installed/releases.ts'
 import type { SuiteResult } from '../suite.ts'
 import { excuses } from './excuses.ts'
-
-const previous = 'eee2db0e'
 
 interface Played {
   readonly count: number
@@ -48,7 +47,7 @@ export async function previousRelease(): Promise<SuiteResult> {
 
 /** Runs a script in `folder`, with this checkout as `$1`. `old PATTERN…` unpacks files of the release there. */
 async function script(folder: string, text: string): Promise<string> {
-  const old = `old() { git -C "$checkout" archive ${previous} | tar -x --wildcards "$@"; }; checkout=$1`
+  const old = `old() { git -C "$checkout" archive ${previousCommit} | tar -x --wildcards "$@"; }; checkout=$1`
   const words = ['env', '-C', folder, 'bash', '-eo', 'pipefail', '-c', `${old}\n${text}`, 'bash', packageRoot()]
   const { ok, output } = await command(words, 7200)
   if (!ok) throw new Error(`a step in ${folder} has failed: ${output}`)

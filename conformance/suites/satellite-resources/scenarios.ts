@@ -3,7 +3,7 @@ import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf } from '../../lab/hosts/lab.ts'
 import { reloadOverSocket } from '../../lab/hosts/muster.ts'
-import { builtRelease } from '../installed/releases.ts'
+import { builtRelease, firstRelease, previousCommit } from '../installed/releases.ts'
 import { address, type Configuration, otherAddress, power, web } from '../services/cib.ts'
 import { Cluster, namesOf } from '../services/cluster.ts'
 import { placements } from '../services/history.ts'
@@ -173,7 +173,8 @@ const upgraded: Scenario = {
   nodes: [4],
   run: async cluster => {
     const { first, last, others, hosts } = cluster
-    const old = new Cluster(cluster.lab, withSatellite('earlier', await builtRelease('dc21f0e0')))
+    const { replace } = await firstRelease('dc21f0e0')
+    const old = new Cluster(cluster.lab, { ...withSatellite('earlier', await builtRelease('dc21f0e0')), replace })
     const given = configuration()
     await up(old)
     await old.replace({ ...given, options: { ...given.options, 'maintenance-mode': true } })
@@ -193,46 +194,49 @@ const upgraded: Scenario = {
 }
 
 /** Upgrades one daemon at a time, without maintenance mode. The satellite's parent loses its power while the releases are mixed. */
-function rollingFrom(commit: string): Scenario {
-  return {
-    name: `rolling_from_${commit}`,
-    nodes: [4],
-    run: async cluster => {
-      const { hosts, others, last } = cluster
-      const old = new Cluster(cluster.lab, withSatellite('earlier', await builtRelease(commit)))
-      async function upgrade(host: Host, asked: Host): Promise<void> {
-        if (host.powered) await old.stop(host)
-        await cluster.start(host)
-        await idle(cluster, asked, hosts)
-      }
-      await up(old)
-      await idle(old, cluster.first, hosts)
-      const early = others.find(one => one !== parentOf(cluster)) as Host
-      await upgrade(early, early)
+const rolling: Scenario = {
+  name: 'rolling_from_previous',
+  nodes: [4],
+  run: async cluster => {
+    const { hosts, others, last } = cluster
+    const old = new Cluster(cluster.lab, withSatellite('previous', await builtRelease(previousCommit)))
+    async function upgrade(host: Host, asked: Host): Promise<void> {
+      if (host.powered) await old.stop(host)
+      await cluster.start(host)
+      await idle(cluster, asked, hosts)
+    }
+    await up(old)
+    await idle(old, cluster.first, hosts)
+    const early = others.find(one => one !== parentOf(cluster)) as Host
+    await upgrade(early, early)
 
-      const lost = parentOf(cluster)
-      await cluster.powerOff(lost)
-      await cluster.fenced(lost)
-      await upgrade(lost, early)
-      expectUntouched(cluster)
+    const lost = parentOf(cluster)
+    await cluster.powerOff(lost)
+    await cluster.fenced(lost)
+    await upgrade(lost, early)
+    expectUntouched(cluster)
 
-      await old.stop(last)
-      await cluster.served(...others)
-      await cluster.start(last)
-      await idle(cluster, early, hosts)
-      await cluster.replace({ ...configuration(), defaults: {} }, early)
-      await cluster.served(last)
-      for (const host of others.filter(one => one !== early && one !== lost)) await upgrade(host, early)
-      cluster.expect('the satellite still serves', cluster.isActive('http', last))
+    await old.stop(last)
+    await cluster.served(...others)
+    await cluster.start(last)
+    await idle(cluster, early, hosts)
+    await cluster.replace({ ...configuration(), defaults: {} }, early)
+    await cluster.served(last)
+    for (const host of others.filter(one => one !== early && one !== lost)) await upgrade(host, early)
+    cluster.expect('the satellite still serves', cluster.isActive('http', last))
 
-      await cluster.powerOff(last)
-      await cluster.served(...others)
-      return { fenced: [lost, last] }
-    },
-  }
+    await cluster.powerOff(last)
+    await cluster.served(...others)
+    return { fenced: [lost, last] }
+  },
 }
 
 export const scenarios: readonly Scenario[] = [
-  ...[parentThenSatellite, isolated, operated, neverSeen, pairSplits, upgraded],
-  ...['f28fc319', '7201566a', 'eee2db0e'].map(rollingFrom),
+  parentThenSatellite,
+  isolated,
+  operated,
+  neverSeen,
+  pairSplits,
+  upgraded,
+  rolling,
 ]

@@ -6,7 +6,8 @@ import type { Scenario } from './scenario.ts'
 import { floatingAddress, floatingExpire, type Sites, takeover } from './sites.ts'
 
 async function maintenance(sites: Sites, value: 'on' | 'off', host: Host = sites.a): Promise<void> {
-  const change = () => host.run(...sites.cli, 'resources', '--state', '/var/lib/muster', '--maintenance', value)
+  const command = sites.runsFirstRelease(host) ? ['resources', '--maintenance'] : ['maintenance']
+  const change = () => host.run(...sites.cliOf(host), ...command, value, '--state', '/var/lib/muster')
   await sites.until(`maintenance is ${value}`, async () => (await change()).ok)
 }
 
@@ -100,7 +101,7 @@ async function memberByPcs(sites: Sites): Promise<void> {
   await sites.setUp(async () => {
     symlinkSync(sites.memberAgent, path.join(lab.folder, 'ocf/muster/TicketMember'))
     await a.shell(ownPrograms)
-    await a.shell('"$@"', ...sites.cli, 'tools', '--install')
+    await a.shell('"$@"', ...sites.cli, 'tools', 'install')
     for (const line of commands) {
       const { ok, output } = await a.run('bash', '-c', `cd /run; ${line} </dev/null`)
       sites.expect(`${line} succeeds: ${output}`, ok)

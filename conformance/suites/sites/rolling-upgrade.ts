@@ -1,5 +1,6 @@
 import { protocolVersion } from '../../../gen/cluster/versions.ts'
 import type { Host } from '../../lab/hosts/host.ts'
+import { previousCommit } from '../installed/releases.ts'
 import type { Scenario } from './scenario.ts'
 import type { Sites } from './sites.ts'
 
@@ -36,7 +37,7 @@ async function play(sites: Sites): Promise<void> {
   await sites.runsAt([b])
   await upgradeNode(sites, a)
   await sites.startMember(a)
-  const { output } = await a.run(...sites.cli, 'resources', '--state', '/var/lib/muster', '--json')
+  const { output } = await a.run(...sites.cli, 'resource', 'status', '--state', '/var/lib/muster', '--json')
   sites.expect(`the first site speaks protocol ${protocolVersion}`, JSON.parse(output).protocol === protocolVersion)
 
   await sites.stop(b, 'member')
@@ -50,7 +51,7 @@ async function play(sites: Sites): Promise<void> {
   sites.expect('only the node without power was fenced', [...lab.power.fenced].join() === third.name)
 }
 
-/** From real builds of 0.4.2, 0.5.0 and 0.6.0. A CIB with tickets has no satellites, so `satellite-resources` upgrades those. */
-export const rollingUpgrades: Readonly<Record<string, Scenario>> = Object.fromEntries(
-  ['f28fc319', '7201566a', 'eee2db0e'].map(earlier => [`rolling_from_${earlier}`, { play, earlier, nodes: 3 }]),
-)
+/** A CIB with tickets has no satellites, so `satellite-resources` upgrades those. */
+export const rollingUpgrades: Readonly<Record<string, Scenario>> = {
+  rolling_from_previous: { play, earlier: previousCommit, nodes: 3 },
+}

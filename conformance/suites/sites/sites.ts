@@ -11,7 +11,7 @@ import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
-import { builtRelease } from '../installed/releases.ts'
+import { builtRelease, firstCommits } from '../installed/releases.ts'
 import { cibOf, group, monitor, power, primitive, witness } from '../services/cib.ts'
 
 /** The layout of the first site. The second site is one Muster node. */
@@ -125,6 +125,17 @@ export class Sites {
     this.#outdated.delete(host)
   }
 
+  /** The command of the release that the host runs. */
+  cliOf(host: Host): readonly string[] {
+    const earlier = this.#outdated.get(host)
+    return earlier ? [process.execPath, `${earlier}/dist/src/cli/main.js`] : this.cli
+  }
+
+  /** Whether the host runs a build of 0.1.0, whose commands and flags have other names. */
+  runsFirstRelease(host: Host): boolean {
+    return this.#outdated.has(host) && firstCommits.includes(this.#layout.earlier ?? '')
+  }
+
   stackOf(host: Host): Stack {
     const earlier = this.#outdated.get(host)
     if (earlier) return muster('earlier', earlier)
@@ -147,11 +158,10 @@ export class Sites {
   }
 
   async startMember(host: Host): Promise<void> {
-    const cib = this.stackOf(host) === pacemaker ? [] : ['--cib', '/var/lib/muster']
+    const flag = this.runsFirstRelease(host) ? '--cib' : '--site-state'
+    const cib = this.stackOf(host) === pacemaker ? [] : [flag, '/var/lib/muster']
     const options = ['--config', '/run/lab/booth.conf', '--registry', '--state', memberState, ...cib]
-    const earlier = this.#outdated.get(host)
-    if (earlier) return this.awaitMember(host, process.execPath, `${earlier}/dist/src/cli/main.js`, 'node', ...options)
-    await this.awaitMember(host, ...this.cli, 'node', ...options)
+    await this.awaitMember(host, ...this.cliOf(host), 'node', ...options)
   }
 
   async awaitMember(host: Host, ...words: readonly string[]): Promise<void> {
@@ -192,7 +202,7 @@ export class Sites {
   }
 
   async ticket(host: Host, action: string, ...flags: readonly string[]): Promise<Exit> {
-    const exit = await host.run(...this.cli, 'ticket', action, 'shop', '--state', memberState, ...flags)
+    const exit = await host.run(...this.cliOf(host), 'ticket', action, 'shop', '--state', memberState, ...flags)
     this.lab.log(`${action} on ${host.name}: ${exit.output}`)
     return exit
   }
@@ -201,7 +211,7 @@ export class Sites {
   cleanUp(): Promise<Exit> {
     return this.stackOf(this.a) === pacemaker
       ? this.a.run('crm_resource', '--cleanup', '--resource', 'shop')
-      : this.a.run(...this.cli, 'resources', '--state', '/var/lib/muster', '--cleanup', 'shop')
+      : this.a.run(...this.cli, 'resource', 'cleanup', 'shop', '--state', '/var/lib/muster')
   }
 
   /** Shell code that the agent runs before this action, such as `shop-stop`, at the first site. */
