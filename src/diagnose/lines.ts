@@ -1,6 +1,6 @@
 import { type LogLine, logLine } from '../formats/corosync-log.ts'
-import { decoded } from '../formats/input/decoded.ts'
 import { plainLine } from '../formats/input/plain-line.ts'
+import { decoded } from '../formats/input/text.ts'
 import { timeIn } from '../formats/log-times.ts'
 import { lineSplitter, type TextLine } from '../formats/text-lines.ts'
 

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { isMatching, P } from 'ts-pattern'
+import { readText } from '../formats/input/files.ts'
 
 /** One mutant of a recorded draw. */
 export interface DrawnMutant {
@@ -102,7 +103,7 @@ const fields = new Map<string, Rule>([
 export function parseLedger(text: string): Ledger | string {
   let given: unknown
   try {
-    given = JSON.parse(text.replace(/^\uFEFF/, ''))
+    given = JSON.parse(text)
   } catch (error) {
     return (error as Error).message
   }
@@ -116,7 +117,12 @@ export function parseLedger(text: string): Ledger | string {
 }
 
 export function readLedger(file: string): Ledger | string {
-  return existsSync(file) ? parseLedger(readFileSync(file, 'utf8')) : empty
+  if (!existsSync(file)) return empty
+  try {
+    return parseLedger(readText(file))
+  } catch (error) {
+    return (error as Error).message
+  }
 }
 
 /** A mistake in the file must not turn a check off. */

@@ -1,6 +1,6 @@
 import { looksLikeCibOrText } from './cib/recognise.ts'
-import { textIn } from './input/decoded.ts'
 import { headOf, isPipe } from './input/files.ts'
+import { lossyTextIn } from './input/text.ts'
 
 export interface Given<T> {
   readonly value: T
@@ -29,7 +29,7 @@ const inspected = 16_384
 /** Whether a file has sbd's settings or the header of its disk, and no other configuration. */
 export function isSbd(file: string): boolean {
   if (file === '-' || isPipe(file)) return false
-  const head = textIn(headOf(file, inspected))
+  const head = lossyTextIn(headOf(file, inspected))
   if (/^\s*(?:totem|nodelist)\s*\{/m.test(head) || looksLikeCibOrText(head.replace(/^\s*#.*/gm, ''))) return false
   return /^[ \t]*(?:(?:export )?SBD_[A-Z_]+=|Timeout \(msgwait\))/m.test(head)
 }

@@ -1,4 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
+import { readNamedText } from '../../formats/input/files.ts'
 import { bySeverity } from '../../report/severity.ts'
 import type { ConfCheck } from './finding.ts'
 
@@ -13,7 +14,7 @@ export function readAccepted(conf: string): Accepted | undefined | string {
   const file = `${conf}.accepted`
   if (!existsSync(file)) return undefined
   const reasons = new Map<string, { reason: string; line: number }>()
-  for (const [i, text] of readFileSync(file, 'utf8')
+  for (const [i, text] of readNamedText(file)
     .split(/\r\n|\r|\n/)
     .entries()) {
     if (/^\s*(#|$)/.test(text)) continue

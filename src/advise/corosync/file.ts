@@ -2,7 +2,7 @@ import pc from 'picocolors'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { longestFile } from '../../formats/conf-tree.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf.ts'
-import { bytesOf } from '../../formats/input/files.ts'
+import { verbatimBytesOf } from '../../formats/input/files.ts'
 import type { Reader } from '../../formats/totem-crypto.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
 import { checkRunnable } from '../../runtime/control/runnable.ts'
@@ -20,7 +20,7 @@ interface ReadConf {
 export async function loadCorosyncConf(file: string, reader: Reader = 'corosync'): Promise<ReadConf> {
   try {
     // A character has at most four bytes. A longer file is refused without being read.
-    return readConfText(textOf(Buffer.from(bytesOf(file, 4 * longestFile))), file, reader)
+    return readConfText(textOf(Buffer.from(verbatimBytesOf(file, 4 * longestFile))), file, reader)
   } catch (error) {
     const span = { start: 0, end: 0, line: 1, column: 1 }
     const message = `the file cannot be read: ${(error as Error).message}`

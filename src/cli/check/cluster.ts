@@ -7,8 +7,8 @@ import { loadAnyConf } from '../../advise/corosync/check.ts'
 import { confJson, confText } from '../../advise/corosync/report.ts'
 import { clearProgress, ink } from '../../explore-runner/explore-models.ts'
 import { type Watch, watching } from '../../explore-runner/watch.ts'
-import { textIn } from '../../formats/input/decoded.ts'
 import { headOf, isPipe } from '../../formats/input/files.ts'
+import { lossyTextIn } from '../../formats/input/text.ts'
 import { readSbd } from '../../formats/sbd.ts'
 import { documentOf } from '../../policy/document.ts'
 import { openCib } from '../shared/load-cib.ts'
@@ -43,7 +43,11 @@ export async function run({ cibs, confs, sbd }: ClusterFiles, options: Options):
     const accepted = cib && readAccepted(cib.file)
     const whole = checkCluster(
       [...cibs, ...confs, ...sbd],
-      { cib, conf: checkedConfs[0]?.conf, sbd: sbd.map(file => readSbd(textIn(headOf(file, longestSbdFile)), file)) },
+      {
+        cib,
+        conf: checkedConfs[0]?.conf,
+        sbd: sbd.map(file => readSbd(lossyTextIn(headOf(file, longestSbdFile)), file)),
+      },
       [...(check ? [check.verdict] : []), ...checkedConfs.map(one => one.check.verdict)],
       typeof accepted === 'string' ? undefined : accepted,
     )

@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { statsOf } from '../../formats/input/files.ts'
+import { readNamedText, statsOf } from '../../formats/input/files.ts'
 import { isLibrary } from '../../lang/library.ts'
 import type { TModel, TScenario } from '../../lang/typed.ts'
 import { modelsOf, packageRoot, readSources, type Source, type Specs } from '../../spec-loader/load.ts'
@@ -44,7 +43,7 @@ export function selectModels(specs: Specs, { files, names, nightly, single }: Ta
   if (single && named.length > 0) return { models: named, scenarios: [], notes: [] }
   const modules = [...program.modules.entries()]
   if (files.length + names.length > 0) {
-    const texts = new Set(files.map(file => readFileSync(file, 'utf8')))
+    const texts = new Set(files.map(file => readNamedText(file)))
     const inFiles = new Set(specs.sources.filter(one => texts.has(one.text)).map(one => one.module))
     const models = [...all.values()].filter(model => inFiles.has(model.module))
     if (named.some(model => models.includes(model))) return { models: [...new Set(named)], scenarios: [], notes: [] }

@@ -2,10 +2,11 @@ import type { CibCheck } from '../../advise/cib/check.ts'
 import { splitAmong, statusText, troublesIn, verdictOf } from '../../diagnose/status/status.ts'
 import type { StatusText, Trouble } from '../../diagnose/status/trouble.ts'
 import type { Verdict } from '../../explore/results/report.ts'
+import { withoutEscapes } from '../../formats/ansi.ts'
 import { isMonitorXml, looksLikeStatusPart } from '../../formats/cib/recognise.ts'
-import { outputIn } from '../../formats/input/decoded.ts'
 import { looksLikeMembership } from '../../formats/input/detect.ts'
-import { bytesOf, headOf } from '../../formats/input/files.ts'
+import { headOf, readText } from '../../formats/input/files.ts'
+import { outputIn } from '../../formats/input/text.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes } from '../shared/verdict-code.ts'
 
@@ -16,7 +17,7 @@ export function checkStatus(files: readonly string[], json: boolean): number {
   const texts: StatusText[] = []
   for (const file of files)
     try {
-      texts.push({ file, text: outputIn(bytesOf(file, maxStatusBytes)) })
+      texts.push({ file, text: withoutEscapes(readText(file, maxStatusBytes)) })
     } catch (error) {
       return refuse(`${file} cannot be read: ${(error as Error).message}`)
     }

@@ -1,8 +1,8 @@
 import { statusText, troublesIn, verdictOf } from '../../diagnose/status/status.ts'
 import { contentsOf } from '../../formats/input/archive.ts'
-import { textIn } from '../../formats/input/decoded.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { type SupportKind, supportKind } from '../../formats/input/support.ts'
+import { lossyTextIn, textIn } from '../../formats/input/text.ts'
 import { newestCib } from '../shared/newest-cib.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes, misuse } from '../shared/verdict-code.ts'
@@ -25,7 +25,8 @@ export async function checkSupport(
     of(kind).flatMap((file, i) => {
       try {
         if (i >= limits.files) throw new Error(`only ${limits.files} files of a kind are read`)
-        return { file, text: textIn(bytesOf(file, limits.ofFile)) }
+        // corosync and sbd accept any bytes in their files.
+        return { file, text: (kind === 'status' ? textIn : lossyTextIn)(bytesOf(file, limits.ofFile)) }
       } catch (error) {
         problems.push(`${file} was not read: ${(error as Error).message}`)
         return []

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { conform } from '../../../conformance/checker/traces/conform.ts'
@@ -9,6 +9,7 @@ import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { readText } from '../../formats/input/files.ts'
 import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from '../../launch/cluster.ts'
 import { Timeout } from '../../launch/processes.ts'
 import { verdictText } from '../../launch/verdict.ts'
@@ -158,7 +159,7 @@ function plan(conf: CorosyncConf, { faults, duration: seconds }: ClusterOptions,
 
 function readScript(file: string): { readonly text: string } | { readonly text?: undefined; readonly why: string } {
   try {
-    return { text: readFileSync(file, 'utf8') }
+    return { text: readText(file) }
   } catch (error) {
     return { why: `muster cluster: the fault script cannot be read: ${(error as Error).message}\n` }
   }

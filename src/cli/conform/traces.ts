@@ -9,7 +9,7 @@ import { conformAcrossReleases } from '../../../conformance/checker/traces/relea
 import { chainsOf, firstHeaderOf } from '../../../conformance/checker/traces/segments.ts'
 import { notProvided } from '../../core/external.ts'
 import { isPlainTrace, isRecordedTrace } from '../../formats/input/detect.ts'
-import { bytesOf } from '../../formats/input/files.ts'
+import { readText } from '../../formats/input/files.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
 import type { TProgram } from '../../lang/typed.ts'
 import { SetupError } from '../../runtime/model/errors.ts'
@@ -133,7 +133,7 @@ function editedSince(files: readonly string[], program: TProgram): string[] {
 
 function mappingIn(file: string): Mapping | string {
   try {
-    return parseMapping(new TextDecoder().decode(bytesOf(file, 2 ** 20)), file)
+    return parseMapping(readText(file, 2 ** 20), file)
   } catch (error) {
     return `${file} cannot be read: ${(error as Error).message}`
   }

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
+import { readNamedText } from '../../formats/input/files.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
 import type { Peer } from '../../runtime/tickets/clients/answers.ts'
 import { serveClients } from '../../runtime/tickets/clients/server.ts'
@@ -27,7 +27,7 @@ export function boothServices(
 
   function settings(conf: BoothConf): Settings {
     if (file === undefined) return new Map()
-    return readSettings(readFileSync(file, 'utf8'), file, new Set(conf.tickets.map(one => one.name)))
+    return readSettings(readNamedText(file), file, new Set(conf.tickets.map(one => one.name)))
   }
 
   async function replication({ daemon, configuration: channel, hosts, conf }: Member): Promise<Service> {

@@ -9,7 +9,9 @@ import { firstFiles } from '../../advise/setup/first-files.ts'
 import { parseNode } from '../../advise/setup/new-node.ts'
 import { withNode, withoutNode } from '../../advise/setup/nodelist-edits.ts'
 import { withoutSatellite, withSatellite } from '../../advise/setup/satellite-edits.ts'
+import { limits } from '../../formats/cib/xml.ts'
 import type { CorosyncConf, NodeConf } from '../../formats/corosync-conf.ts'
+import { bytesOf } from '../../formats/input/files.ts'
 import { xmlTextIn } from '../../formats/input/xml-text.ts'
 import type { Reader } from '../../formats/totem-crypto.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
@@ -148,7 +150,7 @@ function changedCib(file: string, node: NodeConf, change: 'add' | 'remove'): Dra
 
 function cibTextOf(file: string): string {
   try {
-    return xmlTextIn(readFileSync(file), 'exact')
+    return xmlTextIn(bytesOf(file, limits.characters))
   } catch (error) {
     throw new WrongRequest(`the CIB ${file} cannot be read: ${(error as Error).message}`)
   }

@@ -9,7 +9,6 @@ import { limits, readVerbatim } from '../../formats/cib/xml.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { type Fidelity, xmlTextIn } from '../../formats/input/xml-text.ts'
-import { unpacked } from '../../formats/packed.ts'
 import type { Validation } from '../../runtime/resources/admission.ts'
 import type { Member } from '../../runtime/resources/cluster.ts'
 import { print } from '../../spec-loader/print.ts'
@@ -34,7 +33,7 @@ export async function openCib(file: string): Promise<OpenedCib> {
   // The text readers are imported on demand, since loading them takes longer than scheduling a small CIB.
   const read = async (text: string) =>
     (isXml(text) ? readCib : (await import('../../formats/cib/read-cib-or-text.ts')).readCibOrText)(text, file)
-  return { root: undefined, ...(await loaded(file, 'lossy', read)) }
+  return { root: undefined, ...(await loaded(file, 'exact', read)) }
 }
 
 /** Reads and validates a CIB for nodes to run, and corrects its ids and schema. Nodes accept only XML, since the text readers make assumptions. */
@@ -42,7 +41,7 @@ export async function loadCib(
   file: string,
   members: readonly Member[],
   validation: Validation = {},
-  fidelity: Fidelity = 'lossy',
+  fidelity: Fidelity = 'exact',
 ): Promise<LoadedCib> {
   const toolsOf = (await import('../../runtime/resources/agents/tools.ts')).installedTools()
   const { admit } = await import('../../runtime/resources/admission.ts')
@@ -66,7 +65,7 @@ async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
 ): Promise<Loaded | (Loaded & T)> {
   let text: string
   try {
-    text = xmlTextIn(unpacked(bytesOf(file, limits.characters), limits.characters), fidelity)
+    text = xmlTextIn(bytesOf(file, limits.characters), fidelity)
   } catch (error) {
     const findings = `muster: the CIB ${file} cannot be read: ${(error as Error).message}\n`
     return { text: '', diagnostics: [], findings }

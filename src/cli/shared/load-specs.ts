@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
+import { readNamedText } from '../../formats/input/files.ts'
 import {
   declaresModel,
   loadFiles,
@@ -19,7 +19,7 @@ export async function specsFor(
   if (files.length === 0) return loadModels(names, folder)
   let given: Source[]
   try {
-    given = files.map(file => ({ module: path.parse(file).name, file, text: readFileSync(file, 'utf8') }))
+    given = files.map(file => ({ module: path.parse(file).name, file, text: readNamedText(file) }))
   } catch (error) {
     return (error as Error).message
   }

@@ -1,6 +1,6 @@
 import { statusText, troublesIn } from '../../diagnose/status/status.ts'
-import { outputIn } from '../../formats/input/decoded.ts'
 import { headOf } from '../../formats/input/files.ts'
+import { outputIn } from '../../formats/input/text.ts'
 
 /** A status is found at the start of its file, and a long log may follow it. */
 const maxStatusBytes = 4 * 2 ** 20

@@ -4,11 +4,14 @@ import path from 'node:path'
 import { Readable, type Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
+import { looksLikeCibOrText } from '../cib/recognise.ts'
+import { compressionOf, magicBytes } from '../packed.ts'
 import { archiveMembers } from './archive-members.ts'
-import { decompressed, decompressorOf, type Pieces } from './decompressed.ts'
+import { decompressed, type Pieces } from './decompressed.ts'
 import { decompressedHeadOf, headOf, statsOf, streamOf } from './files.ts'
 import { costOf, RatioLimit, ratioAllowance } from './ratio.ts'
 import { supportKind } from './support.ts'
+import { lossyTextIn } from './text.ts'
 
 interface Limits {
   readonly entries: number
@@ -60,13 +63,18 @@ const maxLinkChain = 40
 /** tar-stream keeps long names and extended headers in memory, however large they claim to be. */
 const maxHeaderBytes = 8 * 2 ** 20
 
-/** Whether a file is a tarball, or one log that needs an external decompressor. Saved CIBs use bzip2 too, so there the name decides. */
+/** Whether a file is a tarball, or one file other than a CIB that needs an external decompressor. With bzip2, the name decides. */
 export function isArchive(file: string): boolean {
   if (!statsOf(file)?.isFile()) return false
-  const program = decompressorOf(headOf(file, 6))?.[0]
-  if (program !== undefined)
-    return program !== 'bzip2' || tarName.test(file) || supportKind(file) === 'log' || logName.test(file)
-  return isTar(decompressedHeadOf(file, 4_096))
+  if (!needsProgram(file)) return isTar(decompressedHeadOf(file, 4_096))
+  if (tarName.test(file) || supportKind(file) === 'log') return true
+  const head = decompressedHeadOf(file, 4_096)
+  if (compressionOf(head) === 'bzip2') return logName.test(file)
+  return isTar(head) || !looksLikeCibOrText(lossyTextIn(head))
+}
+
+function needsProgram(file: string): boolean {
+  return (compressionOf(headOf(file, magicBytes)) ?? 'gzip') !== 'gzip'
 }
 
 function isTar(head: Uint8Array): boolean {
@@ -75,7 +83,7 @@ function isTar(head: Uint8Array): boolean {
 
 /** Whether a file needs an external decompressor and is not a tarball. */
 async function isPackedAlone(file: string): Promise<boolean> {
-  if (tarName.test(file) || !decompressorOf(headOf(file, 6))) return false
+  if (tarName.test(file) || !needsProgram(file)) return false
   let head = Buffer.alloc(0)
   for await (const piece of decompressed(streamOf(file), new RatioLimit(ratioAllowance))) {
     head = Buffer.concat([head, piece])
@@ -219,7 +227,7 @@ class Walk {
     if (tarName.test(name)) await this.tar(file, this.#open(file), 1)
     else if (this.#spares(name, 0)) this.spare?.add(file)
     else if (!this.#wanted(name) || statSync(file).size === 0) return
-    else if (decompressorOf(headOf(file, 6))) await this.#hold(file, this.#open(file))
+    else if (needsProgram(file)) await this.#hold(file, this.#open(file))
     else this.files.add(file)
   }
 

@@ -9,15 +9,15 @@ import {
 } from '../cib/recognise.ts'
 import { logLine } from '../corosync-log.ts'
 import { logTime, timeIn } from '../log-times.ts'
-import { isBzip2 } from '../packed.ts'
+import { compressionOf } from '../packed.ts'
 import { captureHead, isCapture } from '../pcap.ts'
 import { isDaemonLine, programLine } from '../program-line.ts'
-import { encodingOf, outputIn, textIn } from './decoded.ts'
 import { decompressedHeadOf, headOf, isPipe, statsOf } from './files.ts'
 import { fromMuster } from './muster-log.ts'
 import { plainLine } from './plain-line.ts'
+import { lossyTextIn, outputIn, utf16Of } from './text.ts'
 
-// Detects the kind of an input file. `files` reads files, `archive` walks tarballs and folders, and `decompressed` and `decoded` produce
+// Detects the kind of an input file. `files` reads files, `archive` walks tarballs and folders, and `decompressed` and `text` produce
 // their text. Detection never fails on a missing or damaged file: the reader of its likely format reports that.
 
 export type TargetKind = 'model' | 'spec' | 'cib' | 'booth' | 'corosync'
@@ -63,8 +63,9 @@ export function notConfiguration(file: string): string | undefined {
   const bytes = peek(file, inspected.any)
   if (bytes.length === 0) return undefined
   if (isCapture(bytes)) return 'a packet capture: use muster conform'
-  if (isBzip2(bytes)) return 'compressed with bzip2, which is supported only for CIBs: run bunzip2 first'
-  if (encodingOf(bytes) !== 'bytes') return 'encoded in UTF-16, which corosync does not read: save it as UTF-8'
+  const format = compressionOf(bytes)
+  if (format) return `compressed with ${format}, which is not supported for this kind of file: run ${format} -d first`
+  if (utf16Of(bytes)) return 'encoded in UTF-16, which corosync does not read: save it as UTF-8'
   if (bytes.includes(13) && !bytes.includes(10) && !bytes.includes(0))
     return 'a single line to corosync: its lines end with a carriage return and no line feed'
   const text = outputIn(bytes)
@@ -72,7 +73,7 @@ export function notConfiguration(file: string): string | undefined {
     return /<cib[\s>]/.test(text) ? 'a CIB: use muster check, with CIBs only' : 'XML, but not a CIB'
   if (/^\{"muster":/.test(text)) return 'a trace: use muster conform'
   if (corosyncTag.test(text) && !/^\s*\w+\s*\{\s*$/m.test(text)) return 'a corosync log: use muster conform'
-  return bytes.includes(0) ? 'not a text file' : undefined
+  return bytes.includes(0) ? 'not a text file, or is UTF-16 without a byte order mark' : undefined
 }
 
 /** Describes a file that cannot even be a damaged trace. The result completes "FILE is …". */
@@ -105,7 +106,7 @@ export function hasStatus(file: string): boolean {
 
 /** Whether `muster conform` would read lines of a cluster's daemons in a status output or a configuration. */
 export function hasLogLines(file: string): boolean {
-  return textIn(peek(file, inspected.log))
+  return lossyTextIn(peek(file, inspected.log))
     .split(/\r\n|\n|\r/)
     .map(plainLine)
     .some(line => timeIn(line) !== undefined && (logLine(line) !== undefined || isDaemonLine(line)))
@@ -165,7 +166,7 @@ export function isBooth(file: string): boolean {
 
 /** Whether a text that starts like this is a log of a cluster's daemons, or a system log in which they may appear later. */
 export function isLog(head: Uint8Array): boolean {
-  const text = encodingOf(head) === 'bytes' ? Buffer.from(head).toString('latin1') : textIn(head)
+  const text = utf16Of(head) ? lossyTextIn(head) : Buffer.from(head).toString('latin1')
   return text
     .split(/\r\n|\n|\r/)
     .map(plainLine)
@@ -211,7 +212,7 @@ function isCib(file: string): boolean {
   if (isPipe(file) || isBlank(file)) return false
   const head = decompressedHeadOf(file, inspected.cib)
   const text = outputIn(head)
-  if (isBzip2(head) || (head.length > 0 && /\.(?:crm|pcs)$/i.test(file))) return true
+  if (compressionOf(head) === 'bzip2' || (head.length > 0 && /\.(?:crm|pcs)$/i.test(file))) return true
   if (/^\s*<(?:\?xml[^>]*>\s*<)?!DOCTYPE cib/.test(text)) return true
   return (
     !/^[ \t]*(?:(?:totem|nodelist|quorum)\s*\{|(?:site|arbitrator)\s*=\s*"?[\d:.]+"?$)|^\{"muster":/m.test(text) &&
@@ -221,7 +222,7 @@ function isCib(file: string): boolean {
 
 function isBlank(file: string): boolean {
   const [stats, head] = [statsOf(file), peek(file, inspected.any)]
-  return stats?.isFile() === true && stats.size === head.length && textIn(head).trim() === ''
+  return stats?.isFile() === true && stats.size === head.length && lossyTextIn(head).trim() === ''
 }
 
 /** A pipe is left unread, since its reader would miss those bytes. */

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import {
   closeSync,
   createReadStream,
@@ -14,14 +15,38 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { constants, createGunzip, gunzipSync } from 'node:zlib'
-import { isGzip, unpacked } from '../packed.ts'
+import { constants, gunzipSync } from 'node:zlib'
+import { compressionOf, decompressorOptions, unpacked } from '../packed.ts'
 import { archiveMembers } from './archive-members.ts'
-import { pieceBytes } from './decompressed.ts'
+import { decompressed, type Pieces, pieceBytes } from './decompressed.ts'
 import { RatioLimit, ratioAllowance } from './ratio.ts'
+import { textIn } from './text.ts'
 
-/** A whole file or pipe, or standard input for `-`. Throws where it cannot be read, or has more than `maxBytes` bytes. */
+/** No text that people write, such as a spec or a script, is longer. */
+const maxTextBytes = 64 * 2 ** 20
+
+/** The text of a file, as `bytesOf` reads it and `textIn` decodes it. The message of an error gives the cause, but may omit the file. */
+export function readText(file: string, maxBytes: number = maxTextBytes): string {
+  return textIn(bytesOf(file, maxBytes))
+}
+
+/** Like `readText`, for a caller that prints the message of an error as it is. */
+export function readNamedText(file: string): string {
+  try {
+    return readText(file)
+  } catch (error) {
+    const { path: named, code = 'EINVAL', message } = error as NodeJS.ErrnoException
+    throw named === undefined ? Object.assign(new Error(`${file} cannot be read: ${message}`), { code }) : error
+  }
+}
+
+/** A whole file or pipe, or standard input for `-`, decompressed. Throws where it cannot be read, or has more than `maxBytes` bytes. */
 export function bytesOf(file: string, maxBytes: number): Uint8Array {
+  return unpacked(verbatimBytesOf(file, maxBytes), maxBytes)
+}
+
+/** Like `bytesOf`, for the file of a program that would not decompress it. */
+export function verbatimBytesOf(file: string, maxBytes: number): Uint8Array {
   const member = archiveMembers.get(file)
   if (member) return unpacked(Buffer.concat(member), maxBytes)
   const open = file === '-' ? 0 : openSync(file, 'r')
@@ -61,17 +86,26 @@ export function headOf(file: string, bytes: number): Uint8Array {
 /** No more of a gzipped member is unpacked than is needed, since it may grow a thousandfold. */
 function memberHead(member: readonly Uint8Array[], bytes: number): Uint8Array {
   const packed = Buffer.concat(member.slice(0, 2 + Math.ceil(bytes / 4_096)))
-  if (!isGzip(packed)) return packed.subarray(0, bytes)
+  if (compressionOf(packed) !== 'gzip') return packed.subarray(0, bytes)
   for (let size = 1_024; ; size *= 2) {
     const plain = gunzipSync(packed.subarray(0, size), { finishFlush: constants.Z_SYNC_FLUSH })
     if (plain.length >= bytes || size >= packed.length) return plain.subarray(0, bytes)
   }
 }
 
-/** Like `headOf`, but decompresses a gzipped file. */
+/** The largest block of lz4, which exceeds that of zstd. */
+const maxBlockBytes = 4 * 2 ** 20
+
+/** Like `headOf`, but decompresses the file. bzip2 is left as it is, since its first bytes cost a whole block of 900 kB. */
 export function decompressedHeadOf(file: string, bytes: number): Uint8Array {
   const head = headOf(file, bytes)
-  if (!isGzip(head)) return head
+  const format = compressionOf(head)
+  if (format === undefined || format === 'bzip2') return head
+  if (format !== 'gzip') {
+    // zstd and lz4 write nothing until they have a whole block. The program is ended once it has written enough.
+    const options = { input: headOf(file, bytes + maxBlockBytes), maxBuffer: bytes + 1_024 }
+    return spawnSync(format, decompressorOptions(format), options).stdout?.subarray(0, bytes) ?? new Uint8Array()
+  }
   try {
     const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: 2 ** 24 }
     return gunzipSync(head, options).subarray(0, bytes)
@@ -84,17 +118,13 @@ export function streamOf(file: string): Readable {
   return createReadStream(file, { highWaterMark: pieceBytes })
 }
 
-/** Streams a file, and decompresses gzip. Throws at the limit of the compression ratio, which archive members have already passed. */
-export function piecesOf(file: string): AsyncIterable<Uint8Array> {
+/** Streams a file, decompressed. Throws at the limit of the compression ratio, which a gzipped archive member has already passed. */
+export async function* piecesOf(file: string): Pieces {
   const member = archiveMembers.get(file)
-  const stream: Readable = member ? Readable.from(member) : streamOf(file)
-  if (!isGzip(member?.[0] ?? headOf(file, 2))) return stream
-  const unpack = createGunzip({ chunkSize: pieceBytes })
-  stream.on('error', error => unpack.destroy(error))
-  if (member) return stream.pipe(unpack)
   const limit = new RatioLimit(ratioAllowance)
   limit.credit(statsOf(file)?.size ?? 0)
-  return limit.charging(stream.pipe(unpack))
+  const hasPassed = member?.[0] !== undefined && compressionOf(member[0]) === 'gzip'
+  yield* decompressed(member ? Readable.from(member) : streamOf(file), hasPassed ? undefined : limit)
 }
 
 /**

@@ -2,7 +2,7 @@
  * The archive of `muster report`. Its top folder has the manifest, and a folder for each machine with its logs and configuration. In that,
  * each state folder has its status, its `traces` and its `recheck`.
  */
-import { bytesOf, decompressedHeadOf, statsOf } from './files.ts'
+import { decompressedHeadOf, readText, statsOf } from './files.ts'
 
 export const reportTop = 'muster-report'
 export const manifestName = 'muster-report.json'
@@ -35,7 +35,7 @@ export function isMusterReport(file: string): boolean {
 /** Returns undefined if the file is missing or is no manifest. */
 export function readManifest(file: string): Manifest | undefined {
   try {
-    const { nodes, unreached }: Manifest = JSON.parse(Buffer.from(bytesOf(file, 2 ** 23)).toString())
+    const { nodes, unreached }: Manifest = JSON.parse(readText(file, 2 ** 23))
     return {
       nodes: nodes.map(one => ({
         name: shortLine(one.name),

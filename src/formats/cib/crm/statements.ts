@@ -12,7 +12,7 @@ const unclosed = 'this quotation mark is not closed in its line'
 
 /** Splits a file into statements. Unlike `statementsOf`, which repairs posted texts, it changes no character and guesses nothing. */
 export function exactStatementsOf(text: string): readonly ExactStatement[] {
-  const lines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/, maxLines + 1)
+  const lines = text.split(/\r\n?|\n/, maxLines + 1)
   if (text.length > maxCharacters || lines.length > maxLines)
     throw new ParseError({ line: 1, column: 1 }, `a text is limited to 16 MiB and ${maxLines} lines`)
   const lastLine = lines.length - 1
