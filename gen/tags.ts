@@ -132,7 +132,6 @@ export const tags = {
   ShutDownSatellite: 'Resign',
   StaleEpoch: 'Ahead',
   StartupTimeout: 'Enough',
-  StateReport: 'Brings',
   StaysUp: 'Holds',
   StopResources: 'Halt',
   StoppedOnFailure: 'GivenUp',

@@ -186,9 +186,7 @@ const AttributeSet$ = maker<ControllerMessage>('kind', 'ring', 'id', 'update', '
 const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
 const AttributesChanged$ = maker<AttributesChanged>('kind', 'written')
 
-/**
- * The `since` of such an update. No member has this incarnation, so a member of an earlier release ignores the update.
- */
+/** The `since` of such an update. No member has this incarnation. */
 export const whileOffline: number = -1
 
 /** The limit on the updates of one node that the ring has not ordered yet. */

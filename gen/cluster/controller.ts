@@ -43,6 +43,7 @@ import {
   configure,
   firstState,
   ignoring,
+  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
@@ -143,7 +144,7 @@ import {
   rememberOperation,
   rememberTransition,
 } from '../cluster/gate/memory.ts'
-import { type RoleReport, RoleReportShape, rolesOfAbsent, rolesOfMember } from '../cluster/gate/role-reports.ts'
+import { type RoleReport, rolesOfAbsent, rolesOfMember } from '../cluster/gate/role-reports.ts'
 import {
   type ActiveSinceBoot,
   ActiveSinceBootShape,
@@ -159,7 +160,7 @@ import {
   recordedHolders,
   setRecord,
 } from '../cluster/gate/roles.ts'
-import { type RolesDropped, RolesDroppedShape, holdersOfTicket, unprovenHolders } from '../cluster/gate/unproven.ts'
+import { holdersOfTicket } from '../cluster/gate/unproven.ts'
 import { isMonitorEntry, lastAction, mayRun } from '../cluster/history-entries.ts'
 import { type StateMayBeOutdated, StateMayBeOutdatedShape } from '../cluster/inheritance.ts'
 import {
@@ -182,7 +183,6 @@ import {
   type CancelRecurring,
   CancelRecurringShape,
   type Carryover,
-  CarryoverShape,
   type Clock,
   type ClockRead,
   ClockReadShape,
@@ -229,8 +229,6 @@ import {
   PlansDifferShape,
   type Proceed,
   ProceedShape,
-  type ProtocolAgreed,
-  ProtocolAgreedShape,
   type ReadClock,
   ReadClockShape,
   type Reconfigured,
@@ -275,7 +273,6 @@ import {
   type TicketsChanged,
   TicketsChangedShape,
   booleanValue,
-  noKnowledge,
   nodesBeingRebooted,
   ringNodesOf,
   satellitesOf,
@@ -413,20 +410,6 @@ import {
   underDeadman,
   withoutTicket,
 } from '../cluster/ticket-loss.ts'
-import {
-  deadManProtocol,
-  deletionProtocol,
-  fallbackProtocol,
-  gateProtocol,
-  identityProtocol,
-  oneReportProtocol,
-  protocolVersion,
-  rivalsProtocol,
-  rolesProtocol,
-  seniorClockProtocol,
-  successorsProtocol,
-  unfencingProtocol,
-} from '../cluster/versions.ts'
 import { type NodesDown, NodesDownShape } from '../groups/view-filter-messages.ts'
 import { $hashes } from '../hashes.ts'
 import {
@@ -483,7 +466,6 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  *
  * This file dispatches delivered messages. Each part in `cluster/controller/` declares its variables, and no other part assigns them. A
  * *replicated* variable is the same on all acting members at the same point of the order, and a *local* one is this member's own.
- * `cluster/older-protocols/` holds what only a ring with an earlier release needs.
  *
  * - `replica`: holds the CIB with status.
  * - `status-exchange`: rebuilds the status on a new ring.
@@ -641,13 +623,6 @@ const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterChanged$ = maker<RosterChanged>('kind', 'roster')
 const Planned$ = maker<Planned>('kind', 'transition', 'host', 'cluster', 'place', 'deferred')
 const BeginJob$ = maker<Directive>('kind', 'job', 'action', 'fatal')
-const InDoubt$ = maker<ControllerMessage>('kind', 'ring', 'resources')
-const CarriedOver$ = maker<ControllerMessage>('kind', 'ring', 'carryover')
-const NeverQuorate$ = maker<ControllerMessage>('kind', 'ring')
-const RolesKnown$ = maker<ControllerMessage>('kind', 'ring', 'report')
-const DeletionsKnown$ = maker<ControllerMessage>('kind', 'ring', 'deletions')
-const StateReport$ = maker<ControllerMessage>('kind', 'ring', 'report')
-const RolesDropped$ = maker<RolesDropped>('kind', 'resource', 'nodes')
 const Carryover$ = maker<Carryover>('time', 'locks')
 const Knowledge$ = maker<Knowledge>('doubted', 'carryover', 'roles', 'deletions', 'neverQuorate', 'canPlan', 'stateAge')
 const Request$ = maker<Request>(
@@ -666,7 +641,6 @@ const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory', '
 const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
 const PlanInput$ = maker<PlanInput>(
   'cluster',
-  'protocol',
   'earlier',
   'urgent',
   'startingUp',
@@ -698,17 +672,8 @@ export interface ControllerConfig {
   readonly window: number
   /** Whether members compare digests of their plans. Most models compare the replicas themselves. */
   readonly comparesPlans: boolean
-  /**
-   * Whether members carry their records of roles across rings. A model can leave this message out if its histories show
-   * every role, because the records are then rebuilt from those.
-   */
-  readonly carriesRoles: boolean
-  /** Whether an error in the planner is survived. Most models report it as a runtime error. */
-  readonly survivesFailedPlans: boolean
   /** Whether `Proposal` has an effect. Only the checks of the gate set this. */
   readonly takesProposals: boolean
-  /** Whether `cluster/controller/sightings` applies. */
-  readonly awaitsSaves: boolean
 }
 
 export interface ControllerState {
@@ -725,8 +690,6 @@ export interface ControllerState {
   readonly ring: Ring
   /** Replicated. The members of that ring. It is empty during a transitional configuration. */
   readonly members: SortedSet<NodeId>
-  /** Replicated. The version of the controllers' protocol that the current ring uses. */
-  readonly ringProtocol: number
   /**
    * Replicated. The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see
    * `withoutConsumedFields`).
@@ -892,12 +855,6 @@ export interface ControllerState {
    * Replicated. The transition is partial, and has so far completed only notifications before a fencing (see `awaitsOnlyFencing`).
    */
   readonly onlyNotified: boolean
-  /** Replicated. The union of the `InDoubt` messages on a new ring. */
-  readonly doubts: SortedSet<string>
-  /** Replicated. The `CarriedOver` messages on a new ring. */
-  readonly carried: SortedMap<NodeId, Carryover>
-  /** Replicated. The `RolesKnown` messages on a new ring. */
-  readonly roleReports: SortedMap<NodeId, RoleReport>
   readonly armed: SortedSet<Named>
 }
 
@@ -944,7 +901,6 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     }),
     ring: Ring$({ rep: self, seq: 0 }),
     members: emptySet<NodeId>(),
-    ringProtocol: protocolVersion,
     reports: emptyMap<NodeId, MemberStatus>(),
     knowledge: emptyMap<NodeId, Knowledge>(),
     quorate: false,
@@ -1008,9 +964,6 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     lasting: emptySet<number>(),
     restarting: emptySet<number>(),
     onlyNotified: false,
-    doubts: emptySet<string>(),
-    carried: emptyMap<NodeId, Carryover>(),
-    roleReports: emptyMap<NodeId, RoleReport>(),
     armed: emptySet(),
   }
 }
@@ -1024,7 +977,6 @@ function copy(state: ControllerState): Open<ControllerState> {
     replica: state.replica,
     ring: state.ring,
     members: state.members,
-    ringProtocol: state.ringProtocol,
     reports: state.reports,
     knowledge: state.knowledge,
     quorate: state.quorate,
@@ -1088,9 +1040,6 @@ function copy(state: ControllerState): Open<ControllerState> {
     lasting: state.lasting,
     restarting: state.restarting,
     onlyNotified: state.onlyNotified,
-    doubts: state.doubts,
-    carried: state.carried,
-    roleReports: state.roleReports,
     armed: state.armed,
   }
 }
@@ -1235,7 +1184,6 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
   return match<string, Reaction<ControllerWork>>(name)
     .with('start', () => x => onStart(x))
     .with('Loaded', () => (x, { body }) => onLoaded(x, body as Loaded))
-    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
@@ -1253,7 +1201,22 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .exhaustive())
     .with('StateMayBeOutdated', () => x => onStateMayBeOutdated(x))
     .with('Announced', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
-      .with('Waiting', () => (x, { body }) => onAnnouncedInWaiting(x, body as Announced))
+      .with('Waiting', () => onlyFor(
+        'word',
+        [
+          'StatusReport',
+          'CanPlan',
+          'HasQuorum',
+          'Ran',
+          'Fenced',
+          'RebootReported',
+          'StillRunning',
+          'RebootOver',
+          'Lists',
+        ],
+        'the message is for another machine, or its sender\'s report will cover it',
+        (x, { body }) => onAnnouncedInWaiting(x, body as Announced),
+      ))
       .with('Acting', () => (x, { body }) => onAnnouncedInActing(x, body as Announced))
       .exhaustive())
     .with('Inherited', () => (x, { body }) => onInherited(x, body as Inherited))
@@ -1319,14 +1282,7 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller/replica.mu */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(359, alter(state.replica, { cluster }))
-}
-
-/** spec/cluster/controller/status-exchange.mu */
-function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
-  const { state } = x
-  reportDroppedRoles(x, protocol)
-  state.ringProtocol = x.wrote(360, protocol)
+  state.replica = x.wrote(331, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1337,20 +1293,20 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   const { state } = x
   suspend(x)
   keepCompanions(x, along)
-  state.members = x.wrote(361, emptySet<NodeId>())
+  state.members = x.wrote(332, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(362, installed)
-  state.members = x.wrote(363, all)
+  state.ring = x.wrote(333, installed)
+  state.members = x.wrote(334, all)
 }
 
 /**
  * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
- * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
+ * has satellites, the report waits until all members track them (`SatellitesSupported`).
  * (spec/cluster/controller/status-exchange.mu)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
@@ -1361,7 +1317,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(364, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(335, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1374,9 +1330,9 @@ function onSatellitesSupported(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(365, now !== state.quorate)) return x.refuse(365) // the value is unchanged
-  state.quorate = x.wrote(366, now)
-  if (x.asked(367, has(keysOf(state.reports), self))) {
+  if (!x.asked(336, now !== state.quorate)) return x.refuse(336) // the value is unchanged
+  state.quorate = x.wrote(337, now)
+  if (x.asked(338, has(keysOf(state.reports), self))) {
     announceQuorum(x)
   }
 }
@@ -1386,9 +1342,9 @@ function onStartupTimeout(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    368,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:253:18'),
-  )) return x.refuse(368)
+    339,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:238:18'),
+  )) return x.refuse(339)
   x.emit(Announce$({ kind: 'Announce', word: StartupTimeout$({ kind: 'Enough' }) }))
 }
 
@@ -1396,11 +1352,11 @@ function onStartupTimeout(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(369, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(369)
-  state.unsavedSighting = x.wrote(370, null)
-  if (x.asked(371, state.reportAwaitsSave)) {
+  if (!x.asked(340, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(340)
+  state.unsavedSighting = x.wrote(341, null)
+  if (x.asked(342, state.reportAwaitsSave)) {
     reportWhenSaved(x)
-  } else if (x.asked(372, state.quorumAwaitsSave)) {
+  } else if (x.asked(343, state.quorumAwaitsSave)) {
     announceQuorum(x)
   }
 }
@@ -1408,8 +1364,8 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 /** spec/cluster/controller/sightings.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(373, !established)) {
-    state.seen = x.wrote(374, emptyMap<NodeId, number>())
+  if (x.asked(344, !established)) {
+    state.seen = x.wrote(345, emptyMap<NodeId, number>())
   }
 }
 
@@ -1420,11 +1376,11 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    375,
+    346,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    376,
+    347,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1432,7 +1388,7 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
 /** spec/cluster/controller/sightings.mu */
 function onStateMayBeOutdated(x: ControllerWork): void {
   const { state } = x
-  state.mayBeOutdated = x.wrote(377, true)
+  state.mayBeOutdated = x.wrote(348, true)
 }
 
 /**
@@ -1443,50 +1399,50 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'StatusReport') {
       const { ring: theirs, report, knowledge: known } = msg
-      if (x.asked(378, same(theirs, state.ring) && has(state.members, from2))) {
+      if (x.asked(349, same(theirs, state.ring) && has(state.members, from2))) {
         receiveReport(x, from2, report, known)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs2, able } = msg
-      if (x.asked(379, same(theirs2, state.ring))) {
+      if (x.asked(350, same(theirs2, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(380, has(keysOf(state.reports), from2))) {
+      if (x.asked(351, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(381, has(keysOf(state.reports), from2))) {
+      if (x.asked(352, has(keysOf(state.reports), from2))) {
         amendHistory(x, from2, job, ending)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(382, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(353, done2 && has(keysOf(state.reports), from2))) {
         amendFenced(x, from2, node)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(383, same(theirs3, state.ring))) {
+      if (x.asked(354, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(384, same(theirs4, state.ring))) {
-        if (x.asked(385, fencer === self)) {
+      if (x.asked(355, same(theirs4, state.ring))) {
+        if (x.asked(356, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1494,7 +1450,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(386, has(keysOf(state.reports), from2))) {
+      if (x.asked(357, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1505,7 +1461,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
       break matched
     }
     {
-      receiveSeparateMessage(x, msg, from2)
+      x.ignore('the message is for another machine, or its sender\'s report will cover it')
       break matched
     }
   }
@@ -1522,27 +1478,27 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(387, done2)) {
+      if (x.asked(358, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(388, holdsUpDeadMan(x, node2))) {
+      if (x.asked(359, holdsUpDeadMan(x, node2))) {
         recordFailedDeadMan(x)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(389, done3)) {
+      if (x.asked(360, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(390, !state.unfencingFailed)) {
+      if (x.asked(361, !state.unfencingFailed)) {
         recordFailedUnfencing(x)
         break matched
       }
@@ -1554,7 +1510,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(391, has(keysOf(state.reports), from2))) {
+      if (x.asked(362, has(keysOf(state.reports), from2))) {
         amendQuorum(x, from2, now)
         updateQuorum(x)
         break matched
@@ -1562,15 +1518,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(392, same(theirs, state.ring))) {
+      if (x.asked(363, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(393, same(theirs2, state.ring))) {
-        if (x.asked(394, fencer === self)) {
+      if (x.asked(364, same(theirs2, state.ring))) {
+        if (x.asked(365, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1578,7 +1534,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(395, has(keysOf(state.reports), from2))) {
+      if (x.asked(366, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1590,14 +1546,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(396, same(theirs3, state.ring))) {
+      if (x.asked(367, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(397, same(theirs4, state.ring))) {
+      if (x.asked(368, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1608,7 +1564,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(398, same(theirs5, state.ring))) {
+      if (x.asked(369, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1635,14 +1591,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 /** spec/cluster/controller/inherited.mu */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(399, probes)
-  state.survived = x.wrote(400, sameBoot)
+  state.inherited = x.wrote(370, probes)
+  state.survived = x.wrote(371, sameBoot)
 }
 
 /** spec/cluster/controller/inherited.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(401, true)
+  state.resetUnproven = x.wrote(372, true)
   doubtOwnRoles(x)
 }
 
@@ -1654,12 +1610,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    402,
+    373,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(402)
-  state.own = x.wrote(403, afterResult(x, state.own, job, ending))
+  )) return x.refuse(373)
+  state.own = x.wrote(374, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: OperationResult$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1669,32 +1625,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(404, done2 && action !== 'on')) {
-    state.fenced = x.wrote(405, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(375, done2 && action !== 'on')) {
+    state.fenced = x.wrote(376, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(406, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(377, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(407, has(state.rebooting, node) && has(state.members, node))) return x.refuse(407)
+  if (!x.asked(378, has(state.rebooting, node) && has(state.members, node))) return x.refuse(378)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(408, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(379, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(409, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(380, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
@@ -1716,25 +1672,25 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(410, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(381, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:31:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:30:9'),
         )
         break matched
       }
     }
     if (order.kind === 'SetFailCount') {
       const { node: node2, entry } = order
-      if (x.asked(411, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
-        setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:34:9'), entry)
+      if (x.asked(382, has(keysOf(keepKeys(state.replica.cluster.hosts, state.members)), node2))) {
+        setFailCount(x, valueAt(state.replica.cluster.hosts, node2, 'spec/cluster/controller/requests.mu:33:9'), entry)
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node3 } = order
-      if (x.asked(412, !has(online(x), node3))) {
+      if (x.asked(383, !has(online(x), node3))) {
         recordFenced(x, node3)
         break matched
       }
@@ -1746,14 +1702,14 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
     }
     if (order.kind === 'Fence') {
       const { node: node4, action } = order
-      if (x.asked(413, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(384, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node5, action: action2 } = order
-      if (x.asked(414, has(keysOf(state.replica.cluster.hosts), node5))) {
+      if (x.asked(385, has(keysOf(state.replica.cluster.hosts), node5))) {
         orderFencing(x, node5, action2, from2, true)
         break matched
       }
@@ -1773,7 +1729,7 @@ function onApplyRequest(x: ControllerWork, { order, from: from2 }: ApplyRequest)
       break matched
     }
   }
-  if (x.asked(415, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(386, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1783,12 +1739,12 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
   const { state } = x
   noteGrants(x, timed)
   const isRenewed = !subset(state.doubtedTickets, unsure)
-  state.doubtedTickets = x.wrote(416, unsure)
-  if (x.asked(417, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
+  state.doubtedTickets = x.wrote(387, unsure)
+  if (x.asked(388, !same(tickets, state.replica.cluster.cib.tickets) || isRenewed)) {
     abortTransition(x, 'the tickets have changed')
   }
   setTickets(x, tickets)
-  if (x.asked(418, state.phase === 'Acting')) {
+  if (x.asked(389, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1796,11 +1752,11 @@ function onTicketsChanged(x: ControllerWork, { tickets, timed, doubted: unsure }
 /** spec/cluster/controller/requests.mu */
 function onAttributesChanged(x: ControllerWork, { written }: AttributesChanged): void {
   const { state } = x
-  if (!x.asked(419, !same(written, state.attributes))) return x.refuse(419) // nothing has changed
+  if (!x.asked(390, !same(written, state.attributes))) return x.refuse(390) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(420, written)
+  state.attributes = x.wrote(391, written)
   // the first transition on this ring will use them
-  if (!x.asked(421, state.phase === 'Acting')) return x.refuse(421)
+  if (!x.asked(392, state.phase === 'Acting')) return x.refuse(392)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
@@ -1823,11 +1779,11 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:72:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:71:13')
   setHostState(
     x,
     h,
-    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:73:30'), theirs),
+    asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:72:30'), theirs),
   )
   reconcileRoles(x, setOf<NodeId>([node]))
   finish(
@@ -1839,7 +1795,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   forgetFenced(x, node)
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(422, true)
+  state.held = x.wrote(393, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1850,20 +1806,18 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(423, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(423)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:86:13')
-  if (x.asked(424, state.ringProtocol >= gateProtocol)) {
-    setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
-  }
-  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:91:28')))
+  if (!x.asked(394, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(394)
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:85:13')
+  setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
+  setHostState(x, h, asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:88:28')))
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      425,
+      395,
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:93:23'),
-          'spec/cluster/controller/satellites.mu:93:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:90:23'),
+          'spec/cluster/controller/satellites.mu:90:17',
         ),
       ) ===
         h,
@@ -1871,7 +1825,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(426, true)
+  state.held = x.wrote(396, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1894,12 +1848,12 @@ function onRemoteShutdownRequested(x: ControllerWork, { node }: RemoteShutdownRe
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(427, state.held || !same(without2, state.unheard))) return x.refuse(427)
-  if (x.asked(428, !same(without2, state.unheard))) {
+  if (!x.asked(397, state.held || !same(without2, state.unheard))) return x.refuse(397)
+  if (x.asked(398, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(429, false)
-  state.unheard = x.wrote(430, without2)
+  state.held = x.wrote(399, false)
+  state.unheard = x.wrote(400, without2)
   afterEvent(x)
 }
 
@@ -1907,7 +1861,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
 function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
   const { config, state } = x
   // the request is not a shutdown
-  if (!x.asked(431, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(431)
+  if (!x.asked(401, same(order, RequestShutdown$({ kind: 'Retire' })))) return x.refuse(401)
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:28:5'),
@@ -1920,7 +1874,7 @@ function onSubmitRequest(x: ControllerWork, { order }: SubmitRequest): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(432, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(402, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1933,7 +1887,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu)
  */
 function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
-  if (!x.asked(433, id === shutdownBarrierId)) return x.refuse(433) // the answer is for the runtime
+  if (!x.asked(403, id === shutdownBarrierId)) return x.refuse(403) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1941,7 +1895,7 @@ function onRequestAnswered(x: ControllerWork, { id }: RequestAnswered): void {
 /** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(434, state.phase === 'Acting')) {
+  if (x.asked(404, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1950,12 +1904,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(435, state.phase === 'Acting' && self === senior(x))) return x.refuse(435)
+  if (!x.asked(405, state.phase === 'Acting' && self === senior(x))) return x.refuse(405)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    436,
+    406,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1963,16 +1917,16 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(437, isExpiryDue(x, reading.utc) || isSetBack)) {
+  const isSetBack = reading.utc < cib.now
+  if (x.asked(407, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    438,
+    408,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(438)
+  )) return x.refuse(408)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1985,17 +1939,17 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
           min(
             union(
               union(upcoming, expiring),
-              setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:90:54')]),
+              setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:88:54')]),
             ),
-            'spec/cluster/controller/time.mu:90:26',
+            'spec/cluster/controller/time.mu:88:26',
           ) -
             reading.utc,
-          'spec/cluster/controller/time.mu:90:26',
+          'spec/cluster/controller/time.mu:88:26',
         ) *
           1000,
-        'spec/cluster/controller/time.mu:90:25',
+        'spec/cluster/controller/time.mu:88:25',
       ),
-      'spec/cluster/controller/time.mu:90:5',
+      'spec/cluster/controller/time.mu:88:5',
     ),
   )
 }
@@ -2005,23 +1959,23 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
  * (spec/cluster/controller/time.mu)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(439, sendsTicks(x))) return x.refuse(439) // another member keeps the time
+  if (!x.asked(409, sendsTicks(x))) return x.refuse(409) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: ClockTick$({ kind: 'Ticks', now }) }))
 }
 
 /** spec/cluster/controller/replanning.mu */
 function onReplanPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(440, state.phase === 'Acting')) return x.refuse(440) // a new ring gets a transition anyway
+  if (!x.asked(410, state.phase === 'Acting')) return x.refuse(410) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PauseOver$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(441, size(instances) !== 0)) return x.refuse(441) // nothing was left active
+  if (!x.asked(411, size(instances) !== 0)) return x.refuse(411) // nothing was left active
   state.roles = x.wrote(
-    442,
+    412,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2029,30 +1983,28 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(443, state.dissenter !== null)) {
+  if (x.asked(413, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
-  const { config, state } = x
-  // some member has no fallback
-  if (!x.asked(444, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(444)
-  state.delayedPlan = x.wrote(445, 'PatientPlan')
+  const { state } = x
+  state.delayedPlan = x.wrote(414, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(446, usesTickets || afterHalt)) {
+  if (x.asked(415, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
-        Math.max(0, int(longestPlanWait - waited, 'spec/cluster/controller/overdue-plans.mu:54:60')),
-        'spec/cluster/controller/overdue-plans.mu:54:35',
+        Math.max(0, int(longestPlanWait - waited, 'spec/cluster/controller/overdue-plans.mu:52:60')),
+        'spec/cluster/controller/overdue-plans.mu:52:35',
       ),
     )
   }
-  if (x.asked(447, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(416, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x, 'LostTicket')
-  } else if (x.asked(448, usesTickets)) {
+  } else if (x.asked(417, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2060,17 +2012,17 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(449, !has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(450, null)
+  if (x.asked(418, !has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(419, null)
   }
-  state.delayedPlan = x.wrote(451, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(420, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(452, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(421, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x, 'DoubtfulGrant')
   }
 }
@@ -2088,15 +2040,15 @@ function onTicketWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   const { state } = x
-  state.abandonedFor = x.wrote(453, 'HungPlan')
+  state.abandonedFor = x.wrote(422, 'HungPlan')
   abandonPlan(x, 'it has not ended in time')
 }
 
 /** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(454, state.phase === 'Waiting' || isVacating(planInput(x)))) {
-    x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:105:54'))
+  if (x.asked(423, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+    x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:103:54'))
   }
 }
 
@@ -2238,17 +2190,13 @@ function setDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
 
 /** spec/cluster/controller/status-exchange.mu */
 function suspend(x: ControllerWork): void {
-  const { config, state } = x
+  const { state } = x
   x.become(11, 'Waiting')
   state.reports = x.wrote(12, emptyMap<NodeId, MemberStatus>())
   state.knowledge = x.wrote(13, emptyMap<NodeId, Knowledge>())
   forgetDelayedReport(x)
-  forgetSeparateMessages(x)
   setNeverQuorate(x, emptySet<NodeId>())
   forgetPlanners(x)
-  if (x.asked(14, !config.carriesRoles)) {
-    keepRoles(x, emptySet<NodeId>())
-  }
   x.cancel(startupTimeout)
 }
 
@@ -2259,30 +2207,30 @@ function suspend(x: ControllerWork): void {
  */
 function sendStatusReport(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(15, size(state.members) !== 0)) return // the ring has ended
+  if (!x.asked(14, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
   reportSurvival(x)
-  if (x.asked(16, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(17, state.ring.seq)
+  if (x.asked(15, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(16, state.ring.seq)
   }
   reportFenced(x)
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:103:74')) &&
+      ([n, h]) => isClean(itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:93:74')) &&
         tracksSurvivors(x)
     ).map(([n, h]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:107:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:97:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
         absenceOf(
-          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:105:20'),
-          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:105:59'))),
+          itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:95:20'),
+          dateOfAbsence(x, n2, isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:95:59'))),
         ),
       ] as const
     ),
@@ -2300,32 +2248,28 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(18, state.ringProtocol >= oneReportProtocol)) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: StatusReport$({ kind: 'StatusReport', ring: state.ring, report: mine, knowledge: ownKnowledge(x) }),
-    }))
-  } else {
-    sendSeparateMessages(x, mine, ownKnowledge(x))
-  }
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: StatusReport$({ kind: 'StatusReport', ring: state.ring, report: mine, knowledge: ownKnowledge(x) }),
+  }))
 }
 
 /** spec/cluster/controller/status-exchange.mu */
 function receiveReport(x: ControllerWork, from2: NodeId, report: MemberStatus, known: Knowledge): void {
   const { self, state } = x
-  state.reports = x.wrote(19, put(state.reports, from2, report))
-  state.knowledge = x.wrote(20, put(state.knowledge, from2, known))
-  if (x.asked(21, known.neverQuorate)) {
+  state.reports = x.wrote(17, put(state.reports, from2, report))
+  state.knowledge = x.wrote(18, put(state.knowledge, from2, known))
+  if (x.asked(19, known.neverQuorate)) {
     setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
   }
-  if (x.asked(22, !known.canPlan)) {
+  if (x.asked(20, !known.canPlan)) {
     notePlanner(x, from2, false)
   }
   addDeletions(x, known.deletions)
-  if (x.asked(23, from2 === self && report.quorate !== state.quorate)) {
+  if (x.asked(21, from2 === self && report.quorate !== state.quorate)) {
     announceQuorum(x)
   }
-  if (x.asked(24, subset(state.members, keysOf(state.reports)))) {
+  if (x.asked(22, subset(state.members, keysOf(state.reports)))) {
     buildStatus(x)
   }
 }
@@ -2334,11 +2278,11 @@ function receiveReport(x: ControllerWork, from2: NodeId, report: MemberStatus, k
 function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
   const { state } = x
   state.reports = x.wrote(
-    25,
+    23,
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:152:48'), { quorate: now }),
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:138:48'), { quorate: now }),
     ),
   )
 }
@@ -2347,14 +2291,14 @@ function amendQuorum(x: ControllerWork, from2: NodeId, now: boolean): void {
 function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   state.reports = x.wrote(
-    26,
+    24,
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:140:5'), {
         own: afterResult(
           x,
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:154:38').own,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:140:38').own,
           job,
           ending,
         ),
@@ -2367,16 +2311,16 @@ function amendHistory(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
   const { self, state } = x
   state.reports = x.wrote(
-    27,
+    25,
     put(
       state.reports,
       from2,
-      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:157:5'), {
+      alter(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:143:5'), {
         absences: put(
-          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:157:5').absences,
+          valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:143:5').absences,
           node,
           Absence$({
-            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:157:54').seen, node) ??
+            seq: get(valueAt(state.reports, from2, 'spec/cluster/controller/status-exchange.mu:143:54').seen, node) ??
               0,
             clean: true,
             active: List.of<History>(),
@@ -2385,16 +2329,16 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       }),
     ),
   )
-  if (x.asked(28, node !== from2)) {
+  if (x.asked(26, node !== from2)) {
     state.knowledge = x.wrote(
-      29,
+      27,
       put(
         state.knowledge,
         from2,
-        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:158:23'), {
-          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:158:23').roles, {
+        alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:144:23'), {
+          roles: alter(valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:144:23').roles, {
             roles: dropKeys(
-              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:158:54').roles.roles,
+              valueAt(state.knowledge, from2, 'spec/cluster/controller/status-exchange.mu:144:54').roles.roles,
               setOf<NodeId>([node]),
             ),
           }),
@@ -2402,7 +2346,7 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
       ),
     )
   }
-  if (x.asked(30, from2 === self)) {
+  if (x.asked(28, from2 === self)) {
     forgetFenced(x, node)
   }
 }
@@ -2411,13 +2355,13 @@ function amendFenced(x: ControllerWork, from2: NodeId, node: NodeId): void {
 function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
   const { state } = x
   state.reports = x.wrote(
-    31,
+    29,
     put(
       state.reports,
       fencer,
-      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:162:5'), {
+      alter(valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:148:5'), {
         rebooting: dropKeys(
-          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:162:34').rebooting,
+          valueAt(state.reports, fencer, 'spec/cluster/controller/status-exchange.mu:148:34').rebooting,
           setOf<NodeId>([node]),
         ),
       }),
@@ -2429,13 +2373,13 @@ function amendRebooting(x: ControllerWork, fencer: NodeId, node: NodeId): void {
 function noteProbed(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(32, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(30, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        33,
+        31,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:154:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2455,46 +2399,46 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      34,
+      32,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:176:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:162:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:176:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:162:51').own),
             true,
           ),
         }),
       ),
     )
-    if (x.asked(35, n === self)) {
+    if (x.asked(33, n === self)) {
       markOwnSurvivor(x)
       markOwnProbeFirst(x, true)
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:181:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:167:18').unprobed.items) {
       state.reports = x.wrote(
-        36,
+        34,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:182:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:182:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:168:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(37, n === self)) {
+      if (x.asked(35, n === self)) {
         execute(x, job, null, -1)
       }
     }
     state.reports = x.wrote(
-      38,
+      36,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:185:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:171:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2508,26 +2452,26 @@ function admitSurvivors(x: ControllerWork): void {
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(39, 'Acting')
-  if (x.asked(40, tracksSurvivors(x))) {
+  x.become(37, 'Acting')
+  if (x.asked(38, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
   mergeSightings(x)
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(41, has(state.members, n))) {
+    if (x.asked(39, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:205:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:205:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:191:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:191:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:206:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:192:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:206:9',
+          'spec/cluster/controller/status-exchange.mu:192:9',
         ),
       })
     } else {
@@ -2536,21 +2480,21 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:208:38'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:194:38'),
             believedAbsences(x, n),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:208:73'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:194:73'),
           ),
-          'spec/cluster/controller/status-exchange.mu:208:9',
+          'spec/cluster/controller/status-exchange.mu:194:9',
         ),
       })
     }
   }
   const down = setOf<NodeId>(
     pairs(dropKeys(state.replica.cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:211:78'))
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:197:78'))
     ).map(([n2, h2]) => n2),
   )
-  if (x.asked(42, size(down) !== 0)) {
+  if (x.asked(40, size(down) !== 0)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: down }))
   }
   mergeDoubts(x)
@@ -2560,35 +2504,34 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n3, r]) => keepsTime(x, n3)),
       ([n3, r]) => r.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:215:16',
+      'spec/cluster/controller/status-exchange.mu:201:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r2 => r2.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:217:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:203:51'),
     ),
   })
   beginReplica(x, cib)
   mergeRoles(x)
   shareDeletions(x)
   state.waits = x.wrote(
-    43,
+    41,
     state.reports.values.every(r3 => r3.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(44, state.waits)) {
+  if (x.asked(42, state.waits)) {
     x.arm(startupTimeout, config.joining)
   } else {
-    state.fresh = x.wrote(45, false)
+    state.fresh = x.wrote(43, false)
   }
   adoptCarryover(x)
   state.reports = x.wrote(
-    46,
+    44,
     mapValues(state.reports, (r4, n4) => withoutConsumedFields(r4, has(keysOf(state.replica.cluster.hosts), n4))),
   )
-  state.knowledge = x.wrote(47, emptyMap<NodeId, Knowledge>())
-  forgetSeparateMessages(x)
+  state.knowledge = x.wrote(45, emptyMap<NodeId, Knowledge>())
   updateQuorum(x)
   afterEvent(x)
 }
@@ -2599,7 +2542,7 @@ function buildStatus(x: ControllerWork): void {
  */
 function updateQuorum(x: ControllerWork): void {
   setQuorum(x, quorum(x))
-  if (x.asked(48, quorum(x))) {
+  if (x.asked(46, quorum(x))) {
     noteQuorum(x)
   }
   abortTransition(x, 'the membership or quorum has changed')
@@ -2610,23 +2553,22 @@ function updateQuorum(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu */
 function endStartup(x: ControllerWork): void {
   const { state } = x
-  state.waits = x.wrote(49, false)
-  state.fresh = x.wrote(50, false)
+  state.waits = x.wrote(47, false)
+  state.fresh = x.wrote(48, false)
 }
 
 /** spec/cluster/controller/sightings.mu */
 function recordMembers(x: ControllerWork): void {
-  const { config, state } = x
+  const { state } = x
   // a newcomer can start nothing on this ring
-  if (!x.asked(51, state.quorate || quorumPolicyOf(state.replica.cluster.cib) === 'ignore')) return
+  if (!x.asked(49, state.quorate || quorumPolicyOf(state.replica.cluster.cib) === 'ignore')) return
   state.seen = x.wrote(
-    52,
+    50,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
-  // no newcomer has to be saved
-  if (!x.asked(53, config.awaitsSaves && !subset(state.members, state.companions))) return
-  state.companions = x.wrote(54, state.members)
-  state.unsavedSighting = x.wrote(55, state.ring.seq)
+  if (!x.asked(51, !subset(state.members, state.companions))) return // no newcomer has to be saved
+  state.companions = x.wrote(52, state.members)
+  state.unsavedSighting = x.wrote(53, state.ring.seq)
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Controller', number: state.ring.seq }))
 }
 
@@ -2634,8 +2576,8 @@ function recordMembers(x: ControllerWork): void {
 function reportWhenSaved(x: ControllerWork): void {
   const { state } = x
   recordMembers(x)
-  state.reportAwaitsSave = x.wrote(56, mustAwaitSave(x))
-  if (x.asked(57, !state.reportAwaitsSave)) {
+  state.reportAwaitsSave = x.wrote(54, mustAwaitSave(x))
+  if (x.asked(55, !state.reportAwaitsSave)) {
     sendStatusReport(x)
   }
 }
@@ -2644,8 +2586,8 @@ function reportWhenSaved(x: ControllerWork): void {
 function announceQuorum(x: ControllerWork): void {
   const { state } = x
   recordMembers(x)
-  state.quorumAwaitsSave = x.wrote(58, state.quorate && mustAwaitSave(x))
-  if (x.asked(59, !state.quorumAwaitsSave)) {
+  state.quorumAwaitsSave = x.wrote(56, state.quorate && mustAwaitSave(x))
+  if (x.asked(57, !state.quorumAwaitsSave)) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
   }
 }
@@ -2653,21 +2595,21 @@ function announceQuorum(x: ControllerWork): void {
 /** spec/cluster/controller/sightings.mu */
 function keepCompanions(x: ControllerWork, along: SortedSet<NodeId>): void {
   const { state } = x
-  state.companions = x.wrote(60, intersect(state.companions, along))
+  state.companions = x.wrote(58, intersect(state.companions, along))
 }
 
 /** spec/cluster/controller/sightings.mu */
 function forgetDelayedReport(x: ControllerWork): void {
   const { state } = x
-  state.reportAwaitsSave = x.wrote(61, false)
-  state.quorumAwaitsSave = x.wrote(62, false)
+  state.reportAwaitsSave = x.wrote(59, false)
+  state.quorumAwaitsSave = x.wrote(60, false)
 }
 
 /** spec/cluster/controller/sightings.mu */
 function mergeSightings(x: ControllerWork): void {
   const { state } = x
   state.seen = x.wrote(
-    63,
+    61,
     merge(
       state.seen,
       mapOf<NodeId, number>(
@@ -2678,12 +2620,12 @@ function mergeSightings(x: ControllerWork): void {
     ),
   )
   state.asOf = x.wrote(
-    64,
+    62,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n2 => [n2, state.ring.seq] as const))),
   )
   for (const n3 of without(keysOf(state.replica.cluster.hosts), state.members).items) {
     state.seen = x.wrote(
-      65,
+      63,
       put(
         state.seen,
         n3,
@@ -2694,7 +2636,7 @@ function mergeSightings(x: ControllerWork): void {
       ),
     )
     state.asOf = x.wrote(
-      66,
+      64,
       put(
         state.asOf,
         n3,
@@ -2712,11 +2654,11 @@ function mergeSightings(x: ControllerWork): void {
 
 /** Runs after each event. (spec/cluster/controller/sightings.mu) */
 function reviewStanding(x: ControllerWork): void {
-  const { config, state } = x
-  if (!x.asked(67, config.awaitsSaves && state.standing !== 'Recognised')) return // it cannot change
+  const { state } = x
+  if (!x.asked(65, state.standing !== 'Recognised')) return // it cannot change
   const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
   state.standing = x.wrote(
-    68,
+    66,
     !quorum(x)
       ? 'Unrecognised'
       : absent.values.every(
@@ -2730,13 +2672,13 @@ function reviewStanding(x: ControllerWork): void {
 /** spec/cluster/controller/inherited.mu */
 function outdateInherited(x: ControllerWork, changed: SortedSet<string>): void {
   const { state } = x
-  state.inherited = x.wrote(69, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.inherited = x.wrote(67, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
 }
 
 /** spec/cluster/controller/inherited.mu */
 function forgetInherited(x: ControllerWork, job: Job): void {
   const { state } = x
-  state.inherited = x.wrote(70, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
+  state.inherited = x.wrote(68, dropKeys(state.inherited, only(keysOf(state.inherited), j => sameResource(j, job))))
 }
 
 /**
@@ -2746,10 +2688,10 @@ function forgetInherited(x: ControllerWork, job: Job): void {
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(71, changed || !isConfigured(job, state.replica.cluster.cib))) {
+    if (x.asked(69, changed || !isConfigured(job, state.replica.cluster.cib))) {
       execute(x, job, null, -1)
       outdateOwn(x, setOf<string>([job.name]))
-      if (x.asked(72, state.mayBeOutdated && !isConfigured(job, state.replica.cluster.cib))) {
+      if (x.asked(70, state.mayBeOutdated && !isConfigured(job, state.replica.cluster.cib))) {
         recordStray(x, job)
       }
     }
@@ -2762,13 +2704,13 @@ function probeInherited(x: ControllerWork): void {
  */
 function reportSurvival(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(73, state.survived && tracksSurvivors(x))) {
+  if (x.asked(71, state.survived && tracksSurvivors(x))) {
     markOwnSurvivor(x)
   }
-  state.survived = x.wrote(74, false)
-  if (x.asked(75, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+  state.survived = x.wrote(72, false)
+  if (x.asked(73, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
     markOwnProbeFirst(x, false)
-    state.resetUnproven = x.wrote(76, false)
+    state.resetUnproven = x.wrote(74, false)
   }
 }
 
@@ -2777,8 +2719,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ResetFailCounts$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(77, host === place(x))) {
-    state.own = x.wrote(78, withFailuresCleared(state.own, name2))
+  if (x.asked(75, host === place(x))) {
+    state.own = x.wrote(76, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -2786,8 +2728,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
 function setFailCount(x: ControllerWork, host: number, entry: FailCountEntry): void {
   const { state } = x
   setHostHistory(x, host, withFailCountSet(hostHistory(x, host), entry))
-  if (x.asked(79, host === place(x))) {
-    state.own = x.wrote(80, withFailCountSet(state.own, entry))
+  if (x.asked(77, host === place(x))) {
+    state.own = x.wrote(78, withFailCountSet(state.own, entry))
   }
   abortTransition(x, 'an operator has set a fail count')
 }
@@ -2797,8 +2739,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, DropHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(81, host === place(x))) {
-    state.own = x.wrote(82, withoutHistory(state.own, name2))
+  if (x.asked(79, host === place(x))) {
+    state.own = x.wrote(80, withoutHistory(state.own, name2))
   }
 }
 
@@ -2808,12 +2750,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(83, has(nodes, self))) {
-    state.own = x.wrote(84, afterCleanup(state.own, cleanup, names))
+  if (x.asked(81, has(nodes, self))) {
+    state.own = x.wrote(82, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(85, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(83, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2827,8 +2769,8 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(86, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(87, withStoppedInDoubt(state.own, names))
+  if (!x.asked(84, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(85, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2840,7 +2782,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function execute(x: ControllerWork, job: Job, route: Route | null, action: number): void {
   const { state } = x
-  state.own = x.wrote(88, withPending(x, state.own, job, route))
+  state.own = x.wrote(86, withPending(x, state.own, job, route))
   forgetInherited(x, job)
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
@@ -2850,8 +2792,8 @@ function cancelMonitor(x: ControllerWork, h: number, job: Job): void {
   const { state } = x
   setHostHistory(x, h, withoutMonitor(hostHistory(x, h), job))
   commandSatellite(x, h, CancelJob$({ kind: 'CancelJob', job }))
-  if (!x.asked(89, h === place(x))) return // another node cancels it
-  state.own = x.wrote(90, withoutMonitor(state.own, job))
+  if (!x.asked(87, h === place(x))) return // another node cancels it
+  state.own = x.wrote(88, withoutMonitor(state.own, job))
   x.emit(CancelRecurring$({ kind: 'CancelRecurring', job }))
 }
 
@@ -2860,8 +2802,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(91, h === place(x))) {
-    state.own = x.wrote(92, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(89, h === place(x))) {
+    state.own = x.wrote(90, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
@@ -2869,8 +2811,8 @@ function markUnfenced(x: ControllerWork, h: number): void {
 function markShutdown(x: ControllerWork, h: number): void {
   const { state } = x
   setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
-  if (x.asked(93, h === place(x))) {
-    state.own = x.wrote(94, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  if (x.asked(91, h === place(x))) {
+    state.own = x.wrote(92, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   }
 }
 
@@ -2880,19 +2822,19 @@ function markShutdown(x: ControllerWork, h: number): void {
  */
 function outdateOwn(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  state.own = x.wrote(95, withOutdatedParameters(state.own, names))
+  state.own = x.wrote(93, withOutdatedParameters(state.own, names))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnSurvivor(x: ControllerWork): void {
   const { state } = x
-  state.own = x.wrote(96, asSurvivor(state.own))
+  state.own = x.wrote(94, asSurvivor(state.own))
 }
 
 /** spec/cluster/controller/histories.mu */
 function markOwnProbeFirst(x: ControllerWork, isDue: boolean): void {
   const { state } = x
-  state.own = x.wrote(97, withProbeFirst(state.own, isDue))
+  state.own = x.wrote(95, withProbeFirst(state.own, isDue))
 }
 
 /**
@@ -2903,7 +2845,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(98, has(keysOf(state.reports), from2))) {
+    if (x.asked(96, has(keysOf(state.reports), from2))) {
       amendHistory(x, from2, job, ending)
     }
   } else {
@@ -2914,27 +2856,26 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
     const command = RunOperation$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = !state.followsFallback &&
-      mine.items.some(id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:27:76')))
-    const isKnownFailure = state.ringProtocol >= rolesProtocol &&
-      repeatsFailedProbe(previous, ending) &&
+      mine.items.some(id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:26:76')))
+    const isKnownFailure = repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(99, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
-      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:36:53')))
+    if (x.asked(97, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:34:53')))
     }
-    if (x.asked(100, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(98, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(101, from2 === self)) {
+      if (x.asked(99, from2 === self)) {
         outdateOwn(x, setOf<string>([job.name]))
       }
     }
-    if (x.asked(102, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(100, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(103, !isKnownFailure)) return // the plan has allowed for this result
-    arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
-    if (x.asked(104, size(mine) !== 0)) {
-      arrange(x, replansAtDroppedHistory(job, hostHistory(x, h), state.ringProtocol))
+    if (!x.asked(101, !isKnownFailure)) return // the plan has allowed for this result
+    arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps))
+    if (x.asked(102, size(mine) !== 0)) {
+      arrange(x, replansAtDroppedHistory(job, hostHistory(x, h)))
     }
   }
 }
@@ -2946,13 +2887,13 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: AgentR
 function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void {
   const { state } = x
   state.delays = x.wrote(
-    105,
+    103,
     planned !== null
       ? mapOf<number, number>(planned.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const))
       : emptyMap<number, number>(),
   )
   state.barred = x.wrote(
-    106,
+    104,
     given(
       place(x),
       it =>
@@ -2969,10 +2910,10 @@ function prepareFencing(x: ControllerWork, planned: SchedulerState | null): void
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(107, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(108, requests)
-  if (x.asked(109, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(110, false)
+  if (!x.asked(105, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(106, requests)
+  if (x.asked(107, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(108, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -2998,11 +2939,11 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
                 barredWithoutPlan(state.replica.cluster.cib, it)
             : it === null
                 ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
-                : unmatched('spec/cluster/controller/fencing.mu:79:20'),
+                : unmatched('spec/cluster/controller/fencing.mu:77:20'),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:86:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:84:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
@@ -3014,13 +2955,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(111, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(112, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:96:13')
+  state.fenced = x.wrote(109, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(110, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:94:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
-  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:99:30')))
-  if (x.asked(113, !alive)) {
+  setHostState(x, h, asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:97:30')))
+  if (x.asked(111, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
   dropRoles(x, setOf<NodeId>([node]))
@@ -3030,12 +2971,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(114, alive || size(over) === 0)) {
+  if (x.asked(112, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(115, node === self)) {
+  if (x.asked(113, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -3046,12 +2987,12 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    116,
+    114,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:121:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/fencing.mu:119:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:123:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/fencing.mu:121:13')
   finish(
     x,
     setOf<number>(
@@ -3061,7 +3002,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(117, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(115, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   markUnfenced(x, h)
@@ -3070,7 +3011,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/fencing.mu */
 function forgetFenced(x: ControllerWork, node: NodeId): void {
   const { state } = x
-  state.fenced = x.wrote(118, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(116, without(state.fenced, setOf<NodeId>([node])))
 }
 
 /** Puts those results into the replica, from which the report is made. (spec/cluster/controller/fencing.mu) */
@@ -3080,45 +3021,45 @@ function reportFenced(x: ControllerWork): void {
     setHostState(
       x,
       h,
-      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:141:32')),
+      asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/fencing.mu:139:32')),
     )
   }
   dropRoles(x, without(state.fenced, setOf<NodeId>([self])))
-  state.fenced = x.wrote(119, emptySet<NodeId>())
+  state.fenced = x.wrote(117, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedDeadMan(x: ControllerWork): void {
   const { state } = x
-  state.deadManFailed = x.wrote(120, true)
+  state.deadManFailed = x.wrote(118, true)
   abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
 }
 
 /** spec/cluster/controller/fencing.mu */
 function recordFailedUnfencing(x: ControllerWork): void {
   const { state } = x
-  state.unfencingFailed = x.wrote(121, true)
+  state.unfencingFailed = x.wrote(119, true)
   abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubt(x: ControllerWork, name2: string): void {
   const { state } = x
-  state.doubted = x.wrote(122, union(state.doubted, setOf<string>([name2])))
+  state.doubted = x.wrote(120, union(state.doubted, setOf<string>([name2])))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function doubtMigratable(x: ControllerWork, coming: Cib): void {
   const { state } = x
-  state.doubted = x.wrote(123, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
+  state.doubted = x.wrote(121, union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(coming)))
 }
 
 /** spec/cluster/controller/migrations.mu */
 function mergeDoubts(x: ControllerWork): void {
   const { state } = x
-  state.doubted = x.wrote(124, emptySet<string>())
+  state.doubted = x.wrote(122, emptySet<string>())
   for (const known of state.knowledge.values) {
-    state.doubted = x.wrote(125, union(state.doubted, known.doubted))
+    state.doubted = x.wrote(123, union(state.doubted, known.doubted))
   }
 }
 
@@ -3126,16 +3067,16 @@ function mergeDoubts(x: ControllerWork): void {
 function beginMigrations(x: ControllerWork, plan: TransitionPlan): void {
   const { state } = x
   const work = plan.transition.work
-  state.doubted = x.wrote(126, plan.doubted)
-  state.exposed = x.wrote(127, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(128, routesOf(state.steps, work))
+  state.doubted = x.wrote(124, plan.doubted)
+  state.exposed = x.wrote(125, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(126, routesOf(state.steps, work))
 }
 
 /** Only a plan probes for the arrival of a migration. (spec/cluster/controller/migrations.mu) */
 function suspendMigrations(x: ControllerWork): void {
   const { state } = x
-  state.exposed = x.wrote(129, size(state.doubted) !== 0)
-  state.routes = x.wrote(130, emptyMap<number, Route>())
+  state.exposed = x.wrote(127, size(state.doubted) !== 0)
+  state.routes = x.wrote(128, emptyMap<number, Route>())
 }
 
 /**
@@ -3169,17 +3110,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(131, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(129, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    132,
+    130,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(133, !state.stale)) {
-    state.doubted = x.wrote(134, without(state.doubted, names))
+  if (x.asked(131, !state.stale)) {
+    state.doubted = x.wrote(132, without(state.doubted, names))
   }
 }
 
@@ -3189,9 +3130,9 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(135, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(133, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    136,
+    134,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -3205,14 +3146,14 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      137,
+      135,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(138, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
+    if (x.asked(136, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:25:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(139, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(137, put(state.vacant, ticket, result))
     }
-    if (x.asked(140, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
+    if (x.asked(138, valueAt(state.vacant, ticket, 'spec/cluster/controller/vacancy.mu:26:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3222,7 +3163,7 @@ function reviewVacancies(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 function doubtVacancies(x: ControllerWork): void {
   const { state } = x
   state.vacant = x.wrote(
-    141,
+    139,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
 }
@@ -3230,7 +3171,7 @@ function doubtVacancies(x: ControllerWork): void {
 /** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(142, node === self)) {
+  if (x.asked(140, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -3238,7 +3179,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(143, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(141, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   amendRebooting(x, fencer, node)
@@ -3264,10 +3205,10 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (x.asked(144, !state.quorate)) {
+  if (x.asked(142, !state.quorate)) {
     recordMembers(x)
   }
-  if (!x.asked(145, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(143, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   keepRoles(x, union(keysOf(cluster.hosts), state.members))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
@@ -3277,7 +3218,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:104:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:103:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       noteProbed(x, h, job)
@@ -3310,49 +3251,49 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      146,
+      144,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:136:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:134:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:137:36'),
-        'spec/cluster/controller/requests.mu:137:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:135:36'),
+        'spec/cluster/controller/requests.mu:135:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:139:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:137:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:138:9',
+          'spec/cluster/controller/requests.mu:136:9',
         ),
       })
-    } else if (x.asked(147, has(keysOf(state.reports), n))) {
+    } else if (x.asked(145, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:143:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:143:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:141:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:141:48').own,
           ),
-          'spec/cluster/controller/requests.mu:143:9',
+          'spec/cluster/controller/requests.mu:141:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(148, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(146, !same(given2.hosts, before2.hosts))) {
     replaceSteps(
       x,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:148:50')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:146:50')] as const
           ),
         ),
       ),
@@ -3372,25 +3313,25 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(149, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(147, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    150,
+    148,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(151, true)
+  state.held = x.wrote(149, true)
   x.emit(SatellitesExpected$({
     kind: 'Expecting',
     satellites,
     unclean: setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:44:58'))
+        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:43:58'))
       ).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
     wait: int(
       Math.max(0, durationValue(settings(x), 'satellite-grace', 20000)) * 1,
-      'spec/cluster/controller/satellites.mu:46:13',
+      'spec/cluster/controller/satellites.mu:45:13',
     ),
     redefined,
   }))
@@ -3403,18 +3344,17 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  // the cluster has no satellites
-  if (!x.asked(152, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
+  if (!x.asked(150, size(state.remotes) !== 0)) return // the cluster has no satellites
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    153,
+    151,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
           cluster.cib.nodes,
-          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:56:70'),
-          'spec/cluster/controller/satellites.mu:56:52',
+          valueAt(cluster.hosts, node, 'spec/cluster/controller/satellites.mu:55:70'),
+          'spec/cluster/controller/satellites.mu:55:52',
         ),
       ),
   )) return
@@ -3422,17 +3362,17 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     without(
       setOf<NodeId>(
         pairs(state.remotes).filter(
-          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:57:61'))
+          ([h, n]) => !isClean(itemAt(cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:56:61'))
         ).map(([h, n]) => n),
       ),
       online(x),
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(154, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(155, true)
+  if (!x.asked(152, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(153, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(156, self === min(state.members, 'spec/cluster/controller/satellites.mu:61:16'))) {
+  if (x.asked(154, self === min(state.members, 'spec/cluster/controller/satellites.mu:60:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3440,10 +3380,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(157, has(state.remotes, host))) {
+  if (x.asked(155, has(state.remotes, host))) {
     x.emit(CommandSatellite$({
       kind: 'Directed',
-      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:66:54'),
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:65:54'),
       directive,
     }))
   }
@@ -3457,13 +3397,13 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(158, node === self)) {
+    if (x.asked(156, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     markShutdown(x, h)
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(159, node === self)) return // another node shuts down
+    if (!x.asked(157, node === self)) return // another node shuts down
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:39:9'))
   }
 }
@@ -3474,8 +3414,8 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
  */
 function completeShutdown(x: ControllerWork, h: number): void {
   const { self, state } = x
-  if (x.asked(160, state.exposed)) {
-    if (!x.asked(161, h === place(x))) return // another node leaves
+  if (x.asked(158, state.exposed)) {
+    if (!x.asked(159, h === place(x))) return // another node leaves
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
     x.emit(Drain$({ kind: 'Drain' }))
     return
@@ -3486,8 +3426,8 @@ function completeShutdown(x: ControllerWork, h: number): void {
     asShutDown(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/shutdown.mu:70:32')),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
-  if (!x.asked(162, h === place(x))) return // another node leaves
-  state.released = x.wrote(163, true)
+  if (!x.asked(160, h === place(x))) return // another node leaves
+  state.released = x.wrote(161, true)
   x.emit(Departing$({
     kind: 'Departing',
     vacant: size(activeIn(state.own)) === 0 &&
@@ -3500,9 +3440,9 @@ function completeShutdown(x: ControllerWork, h: number): void {
 /** spec/cluster/controller/time.mu */
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
-  const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:54:19').carryover
-  state.time = x.wrote(164, adopted.time)
-  state.locks = x.wrote(165, adopted.locks)
+  const adopted = valueAt(state.knowledge, senior(x), 'spec/cluster/controller/time.mu:52:19').carryover
+  state.time = x.wrote(162, adopted.time)
+  state.locks = x.wrote(163, adopted.locks)
   setCluster(x, state.replica.cluster)
   awaitTime(x, state.replica.cluster.cib)
 }
@@ -3511,15 +3451,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(166, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(167, calendarOf(cib) !== null)
+  if (!x.asked(164, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(165, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(168, self === senior(x))) {
+  if (x.asked(166, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3531,11 +3471,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(169, now)
-  state.awaitingTime = x.wrote(170, false)
-  state.locks = x.wrote(171, datedAt(state.locks, now.utc))
+  state.time = x.wrote(167, now)
+  state.awaitingTime = x.wrote(168, false)
+  state.locks = x.wrote(169, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(172, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(170, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3544,7 +3484,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function tick(x: ControllerWork, now: number): void {
   const { state } = x
   if (x.asked(
-    173,
+    171,
     size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now)) ||
       isExpiryDue(x, now),
   )) {
@@ -3558,31 +3498,30 @@ function tick(x: ControllerWork, now: number): void {
 /** Takes the locks and the next expiry from a new plan. (spec/cluster/controller/time.mu) */
 function followTimesOf(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
-  state.locks = x.wrote(174, plan.locks)
-  if (x.asked(175, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(172, plan.locks)
+  if (x.asked(173, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(176, nextExpiryIn(plan.transition.work))
+  state.nextExpiry = x.wrote(174, nextExpiryIn(plan.transition.work))
 }
 
 /** spec/cluster/controller/time.mu */
 function forgetExpiry(x: ControllerWork): void {
   const { state } = x
-  state.nextExpiry = x.wrote(177, null)
+  state.nextExpiry = x.wrote(175, null)
 }
 
 /** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(178, keepsTime(x, node))) {
+  if (x.asked(176, keepsTime(x, node))) {
     setSeconds(x, Math.max(now, ending.at))
   }
-  // the result has kept its date
-  if (!x.asked(179, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
-  const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:141:31'))
+  if (!x.asked(177, failed(job, ending) && ending.at < now)) return // the result has kept its date
+  const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:138:31'))
   state.postdated = x.wrote(
-    180,
+    178,
     put(
       state.postdated,
       node,
@@ -3604,18 +3543,18 @@ function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult
 function takeBackDates(x: ControllerWork, now: number): void {
   const { state } = x
   for (const [node, dates] of pairs(keepKeys(state.postdated, keysOf(state.replica.cluster.hosts)))) {
-    const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:150:15')
+    const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:147:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(181, corrected < date)) {
+      if (x.asked(179, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          182,
+          180,
           put(
             state.postdated,
             node,
             merge(
-              dropKeys(valueAt(state.postdated, node, 'spec/cluster/controller/time.mu:155:30'), setOf<number>([date])),
+              dropKeys(valueAt(state.postdated, node, 'spec/cluster/controller/time.mu:152:30'), setOf<number>([date])),
               mapOf<number, number>([[corrected, reported]]),
             ),
           ),
@@ -3629,23 +3568,23 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu */
 function releaseLock(x: ControllerWork, name2: string): void {
   const { state } = x
-  if (x.asked(183, has(state.locks, name2))) {
-    state.locks = x.wrote(184, dropKeys(state.locks, setOf<string>([name2])))
+  if (x.asked(181, has(state.locks, name2))) {
+    state.locks = x.wrote(182, dropKeys(state.locks, setOf<string>([name2])))
   }
 }
 
 /** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(185, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(186, dropKeys(state.locks, names))
+  if (!x.asked(183, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(184, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(187, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(185, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3664,18 +3603,18 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(188, true)
+      state.partial = x.wrote(186, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        189,
-        self === min(state.members, 'spec/cluster/controller/replanning.mu:24:52') && !has(state.armed, replanPause),
+        187,
+        self === min(state.members, 'spec/cluster/controller/replanning.mu:23:52') && !has(state.armed, replanPause),
       )) {
         x.arm(
           replanPause,
           delay(
-            int(seconds * 1000, 'spec/cluster/controller/replanning.mu:25:31'),
-            'spec/cluster/controller/replanning.mu:25:11',
+            int(seconds * 1000, 'spec/cluster/controller/replanning.mu:24:31'),
+            'spec/cluster/controller/replanning.mu:24:11',
           ),
         )
       }
@@ -3689,10 +3628,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(190, false)
+  state.partial = x.wrote(188, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(191, has(state.armed, replanPause) && !continues)) {
+  if (x.asked(189, has(state.armed, replanPause) && !continues)) {
     x.cancel(replanPause)
   }
   arrange(x, replans)
@@ -3703,20 +3642,19 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    192,
-    state.ringProtocol >= gateProtocol &&
-      pauseOn(
-        itemAt(
-          state.replica.cluster.cib.nodes,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/replanning.mu:40:77'),
-          'spec/cluster/controller/replanning.mu:40:51',
-        ),
-        name2,
-      ) >
-        0,
+    190,
+    pauseOn(
+      itemAt(
+        state.replica.cluster.cib.nodes,
+        valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/replanning.mu:39:44'),
+        'spec/cluster/controller/replanning.mu:39:18',
+      ),
+      name2,
+    ) >
+      0,
   )) return
   state.pausedPromotions = x.wrote(
-    193,
+    191,
     put(
       state.pausedPromotions,
       name2,
@@ -3728,7 +3666,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu */
 function resumePromotions(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(194, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(192, emptyMap<string, SortedSet<NodeId>>())
 }
 
 /** spec/cluster/controller/replanning.mu */
@@ -3748,22 +3686,21 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
             ([n, h]) => itemAt(
               state.replica.cluster.cib.nodes,
               h,
-              'spec/cluster/controller/activation.mu:51:57',
+              'spec/cluster/controller/activation.mu:50:57',
             ).name ===
               route.target
           ).map(([n, h]) => n),
         ),
-        'spec/cluster/controller/activation.mu:51:9',
+        'spec/cluster/controller/activation.mu:50:9',
       )
     : node
-  if (x.asked(195, isActivation(job) && awaitsRenewal(x, job))) {
+  if (x.asked(193, isActivation(job) && awaitsRenewal(x, job))) {
     if (id !== null) {
       dropStep(x, id)
     } else {}
     return false
   }
-  const isGated = state.ringProtocol >= gateProtocol
-  const refusal = isGated && isActivation(job) ? refusalOf(gateView(x), node, job, target) : null
+  const refusal = isActivation(job) ? refusalOf(gateView(x), node, job, target) : null
   if (refusal !== null) {
     x.emit(ActivationRefused$({ kind: 'ActivationRefused', node, job, refusal }))
     if (id !== null) {
@@ -3771,9 +3708,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(196, isGated)) {
-    state.memory = x.wrote(197, rememberOperation(state.memory, state.replica.cluster, job, target))
-  }
+  state.memory = x.wrote(194, rememberOperation(state.memory, state.replica.cluster, job, target))
   raiseRole(x, node, job, target)
   return true
 }
@@ -3781,7 +3716,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(198, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(195, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3806,7 +3741,7 @@ function dropStep(x: ControllerWork, id: number): void {
       state.steps,
       only(
         withSuccessors(state.steps, setOf<number>([id])),
-        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:89:91').begun,
+        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:87:91').begun,
       ),
     ),
   )
@@ -3815,7 +3750,7 @@ function dropStep(x: ControllerWork, id: number): void {
 /** spec/cluster/controller/activation.mu */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(199, append(state.refusals, action))
+  state.refusals = x.wrote(196, append(state.refusals, action))
   dropStep(x, id)
   arrange(x, replansAtRefusal(state.steps, state.retriesAfterRefusal))
 }
@@ -3828,23 +3763,23 @@ function forgetRefusals(x: ControllerWork): void {
   const { state } = x
   const isRetry = size(state.refusals) !== 0 && state.retriesAfterRefusal < maxRetriesAfterRefusal
   state.retriesAfterRefusal = x.wrote(
-    200,
-    isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:101:44') : 0,
+    197,
+    isRetry ? int(state.retriesAfterRefusal + 1, 'spec/cluster/controller/activation.mu:99:44') : 0,
   )
-  state.refusals = x.wrote(201, List.of<RefusedAction>())
+  state.refusals = x.wrote(198, List.of<RefusedAction>())
 }
 
 /** spec/cluster/controller/activation.mu */
 function keepMemory(x: ControllerWork, now: GateMemory): void {
   const { state } = x
-  state.memory = x.wrote(202, now)
+  state.memory = x.wrote(199, now)
 }
 
 /** spec/cluster/controller/activation.mu */
 function rememberErased(x: ControllerWork, name2: string, h: number): void {
   const { state } = x
   state.memory = x.wrote(
-    203,
+    200,
     alter(state.memory, {
       erased: put(
         state.memory.erased,
@@ -3858,20 +3793,20 @@ function rememberErased(x: ControllerWork, name2: string, h: number): void {
 /** spec/cluster/controller/activation.mu */
 function rememberMigrations(x: ControllerWork, cib: Cib): void {
   const { state } = x
-  state.memory = x.wrote(204, rememberDoubts(state.memory, cib, state.doubted, state.members))
+  state.memory = x.wrote(201, rememberDoubts(state.memory, cib, state.doubted, state.members))
 }
 
 /** spec/cluster/controller/activation.mu */
 function setNeverQuorate(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.neverQuorate = x.wrote(205, nodes)
+  state.neverQuorate = x.wrote(202, nodes)
 }
 
 /** spec/cluster/controller/activation.mu */
 function noteQuorum(x: ControllerWork): void {
   const { state } = x
-  state.hadQuorum = x.wrote(206, true)
-  state.neverQuorate = x.wrote(207, emptySet<NodeId>())
+  state.hadQuorum = x.wrote(203, true)
+  state.neverQuorate = x.wrote(204, emptySet<NodeId>())
 }
 
 /**
@@ -3881,10 +3816,10 @@ function noteQuorum(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(208, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(205, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:122:20'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:120:20'),
     job,
     null,
   )
@@ -3893,32 +3828,32 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(209, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(206, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    210,
+    207,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(211, target !== node)) {
-    state.roles = x.wrote(212, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(208, target !== node)) {
+    state.roles = x.wrote(209, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
 /** spec/cluster/controller/roles.mu */
 function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: AgentResult): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:43:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:40:13')
   // the result changes no role
   if (!x.asked(
-    213,
-    isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:44:19')) &&
+    210,
+    isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:41:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    214,
+    211,
     setRecord(
       state.roles,
       node,
@@ -3937,10 +3872,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(215, history.class !== 'stonith')) {
+      if (x.asked(212, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          216,
+          213,
           setRecord(
             state.roles,
             n,
@@ -3949,7 +3884,7 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
               recordOf(state.roles, n, i),
               history,
               cib,
-              isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/roles.mu:62:93')),
+              isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/roles.mu:59:93')),
             ),
           ),
         )
@@ -3961,57 +3896,53 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
 /** A fenced node runs nothing. (spec/cluster/controller/roles.mu) */
 function dropRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(217, dropKeys(state.roles, nodes))
+  state.roles = x.wrote(214, dropKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function keepRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
-  state.roles = x.wrote(218, keepKeys(state.roles, nodes))
+  state.roles = x.wrote(215, keepKeys(state.roles, nodes))
 }
 
 /** spec/cluster/controller/roles.mu */
 function doubtOwnRoles(x: ControllerWork): void {
   const { state } = x
-  state.mayHaveForgotten = x.wrote(219, true)
+  state.mayHaveForgotten = x.wrote(216, true)
 }
 
 /** spec/cluster/controller/roles.mu */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(220, state.ringProtocol >= rolesProtocol)) {
-    const reported = mapValues(state.knowledge, known => known.roles)
-    const merged = merge(
-      mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
-        state.members.items.map(n => [n, rolesOfMember(reported, n, state.doubted)] as const),
-      ),
-      mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
-        without(keysOf(state.replica.cluster.hosts), state.members).items.map(
-          n2 => [
+  const reported = mapValues(state.knowledge, known => known.roles)
+  const merged = merge(
+    mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
+      state.members.items.map(n => [n, rolesOfMember(reported, n, state.doubted)] as const),
+    ),
+    mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
+      without(keysOf(state.replica.cluster.hosts), state.members).items.map(
+        n2 => [
+          n2,
+          rolesOfAbsent(
+            reported,
             n2,
-            rolesOfAbsent(
-              reported,
-              n2,
-              mapOf<NodeId, Absence>(
-                pairs(state.reports).filter(([sender, r]) => has(r.absences, n2)).map(
-                  ([sender, r]) => [sender, valueAt(r.absences, n2, 'spec/cluster/controller/roles.mu:82:53')] as const
-                ),
+            mapOf<NodeId, Absence>(
+              pairs(state.reports).filter(([sender, r]) => has(r.absences, n2)).map(
+                ([sender, r]) => [sender, valueAt(r.absences, n2, 'spec/cluster/controller/roles.mu:77:51')] as const
               ),
             ),
-          ] as const
-        ),
+          ),
+        ] as const
       ),
-    )
-    state.roles = x.wrote(221, keepPairs(merged, (n3, records) => size(records) !== 0))
-  } else {
-    state.roles = x.wrote(222, keepKeys(state.roles, setOf<NodeId>([self])))
-  }
+    ),
+  )
+  state.roles = x.wrote(217, keepPairs(merged, (n3, records) => size(records) !== 0))
   if (x.asked(
-    223,
+    218,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(224, false)
+    state.mayHaveForgotten = x.wrote(219, false)
   }
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
@@ -4019,15 +3950,14 @@ function mergeRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
-  // the gate has no such record
-  if (!x.asked(225, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(220, has(state.replica.cluster.hosts, confirmation.node))) return // the gate has no such record
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(226, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(227, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(221, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(222, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -4047,10 +3977,8 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  if (x.asked(228, state.ringProtocol >= successorsProtocol)) {
-    state.deletions = x.wrote(229, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
-  }
-  state.deletions = x.wrote(230, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(223, withLaterSuccessors(state.deletions, before2, state.replica.cluster.cib))
+  state.deletions = x.wrote(224, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -4061,18 +3989,15 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function recordStray(x: ControllerWork, job: Job): void {
   const { state } = x
   // its deletion is on record
-  if (!x.asked(
-    231,
-    state.ringProtocol >= successorsProtocol && !state.deletions.items.some(one => has(one.operations, job.name)),
-  )) return
-  state.deletions = x.wrote(232, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
+  if (!x.asked(225, !state.deletions.items.some(one => has(one.operations, job.name)))) return
+  state.deletions = x.wrote(226, union(state.deletions, deletionOfStray(job, state.replica.cluster.cib)))
 }
 
 /** spec/cluster/controller/deletions.mu */
 function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
   const { state } = x
-  if (x.asked(233, size(known) !== 0)) {
-    state.deletions = x.wrote(234, union(state.deletions, known))
+  if (x.asked(227, size(known) !== 0)) {
+    state.deletions = x.wrote(228, union(state.deletions, known))
   }
 }
 
@@ -4082,27 +4007,26 @@ function addDeletions(x: ControllerWork, known: SortedSet<Deletion>): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(235, stillDeleted(state.deletions, state.replica.cluster.cib))
-  setDeletions(x, state.ringProtocol >= deletionProtocol ? state.deletions : emptySet<Deletion>())
+  state.deletions = x.wrote(229, stillDeleted(state.deletions, state.replica.cluster.cib))
+  setDeletions(x, state.deletions)
 }
 
 /** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(236, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(230, size(state.deletions) !== 0)) return // no deletion is in progress
   // a member counts as down, and is about to leave
   if (!x.asked(
-    237,
-    state.ringProtocol < successorsProtocol ||
-      !keepKeys(state.replica.cluster.hosts, state.members).values.some(
-        h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:47:62'))
-      ),
+    231,
+    !keepKeys(state.replica.cluster.hosts, state.members).values.some(
+      h => isClean(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/deletions.mu:42:62'))
+    ),
   )) return
   let unprobed: SortedSet<string> = emptySet<string>()
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(238, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(232, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -4112,13 +4036,12 @@ function forgetFinishedDeletions(x: ControllerWork): void {
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
-  // no member would compare it
-  if (!x.asked(239, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(233, config.comparesPlans && size(state.members) > 1)) return // no member would compare it
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(240, isFallback)) {
+  if (x.asked(234, isFallback)) {
     compared = put(
       compared,
       -1,
@@ -4127,7 +4050,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    241,
+    235,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -4140,36 +4063,32 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(242, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(243, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(236, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(237, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      244,
+      238,
       put(
         state.expectedDigests,
         from2,
-        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:42:37'), 1),
+        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:41:37'), 1),
       ),
     )
   } else {
-    state.dissenter = x.wrote(245, from2)
+    state.dissenter = x.wrote(239, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
-    x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:47:7'))
+    x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
   }
 }
 
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
-  const { config, self, state } = x
-  if (x.asked(246, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(247, false)
-    return $delegated('cluster/planner.planTransition', planTransition, input2)
-  }
-  if (x.asked(248, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  const { self, state } = x
+  if (x.asked(240, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(249, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(250, true)
+  if (x.asked(241, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(242, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -4181,11 +4100,11 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
     noteFailedPlan(x, error)
   } else {
     const { plan } = it
-    if (x.asked(251, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(243, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(252, false)
-    if (x.asked(253, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(244, false)
+    if (x.asked(245, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -4195,30 +4114,30 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFailedPlan(x: ControllerWork, error: string): void {
   const { state } = x
-  state.planFailed = x.wrote(254, true)
+  state.planFailed = x.wrote(246, true)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function noteFallback(x: ControllerWork, isFallback: boolean): void {
   const { state } = x
-  state.followsFallback = x.wrote(255, isFallback)
+  state.followsFallback = x.wrote(247, isFallback)
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function forgetPlanners(x: ControllerWork): void {
   const { state } = x
-  state.unableToPlan = x.wrote(256, emptySet<NodeId>())
+  state.unableToPlan = x.wrote(248, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    257,
+    249,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(258, state.phase === 'Acting')) {
+  if (x.asked(250, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -4231,7 +4150,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   doubtVacancies(x)
   forgetExpiry(x)
   rearrange(x, List.of<Replan>())
-  if (x.asked(259, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
+  if (x.asked(251, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))) {
     arrange(
       x,
       List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the fallback is no whole plan' })),
@@ -4247,14 +4166,14 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
   const { state } = x
-  if (!x.asked(260, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(261, 'UrgentPlan')
-  state.abandonedFor = x.wrote(262, reason)
-  if (x.asked(263, !has(state.armed, urgency))) {
-    x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:77:29'))
+  if (!x.asked(252, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(253, 'UrgentPlan')
+  state.abandonedFor = x.wrote(254, reason)
+  if (x.asked(255, !has(state.armed, urgency))) {
+    x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:75:29'))
   }
-  x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:78:5'))
-  if (x.asked(264, !has(state.armed, ticketWait))) {
+  x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:76:5'))
+  if (x.asked(256, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -4262,7 +4181,7 @@ function hurryPlan(x: ControllerWork, reason: AbandonReason): void {
 /** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(265, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(257, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -4273,10 +4192,10 @@ function abandonUrgentPlan(x: ControllerWork): void {
  */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  if (x.asked(266, has(state.armed, planPause))) {
-    state.abandonedFor = x.wrote(267, 'HungPlan')
+  if (x.asked(258, has(state.armed, planPause))) {
+    state.abandonedFor = x.wrote(259, 'HungPlan')
   }
-  state.delayedPlan = x.wrote(268, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(260, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   noteFailedPlan(x, why)
@@ -4291,10 +4210,10 @@ function noteGrants(x: ControllerWork, timed: boolean): void {
   const { state } = x
   // no doubt has ended
   if (!x.asked(
-    269,
+    261,
     state.phase === 'Acting' && timed && has(state.armed, planPause) && state.abandonedFor === 'DoubtfulGrant',
   )) return
-  state.abandonedFor = x.wrote(270, 'LostTicket')
+  state.abandonedFor = x.wrote(262, 'LostTicket')
 }
 
 /** Runs after each event. (spec/cluster/controller/overdue-plans.mu) */
@@ -4302,7 +4221,7 @@ function resumePlans(x: ControllerWork): void {
   const { state } = x
   // no reason has gone
   if (!x.asked(
-    271,
+    263,
     state.abandonedFor === 'LostTicket' && has(state.armed, planPause) && !isVacating(planInput(x)),
   )) return
   x.cancel(planPause)
@@ -4315,10 +4234,10 @@ function resumePlans(x: ControllerWork): void {
  */
 function planAgain(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(272, state.delayedPlan !== 'UrgentPlan')) {
-    state.abandonedFor = x.wrote(273, null)
+  if (x.asked(264, state.delayedPlan !== 'UrgentPlan')) {
+    state.abandonedFor = x.wrote(265, null)
   }
-  if (x.asked(274, state.planFailed)) {
+  if (x.asked(266, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -4332,29 +4251,29 @@ function planAgain(x: ControllerWork): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(275, true)
-  state.onlyNotified = x.wrote(276, false)
-  state.restarting = x.wrote(277, emptySet<number>())
+  state.stale = x.wrote(267, true)
+  state.onlyNotified = x.wrote(268, false)
+  state.restarting = x.wrote(269, emptySet<number>())
 }
 
 /** Aborts it, but still completes these steps of a restart. (spec/cluster/controller/transition.mu) */
 function abortExcept(x: ControllerWork, completing: SortedSet<number>, reason: string): void {
   const { state } = x
   abortTransition(x, reason)
-  state.restarting = x.wrote(278, completing)
+  state.restarting = x.wrote(270, completing)
 }
 
 /** spec/cluster/controller/transition.mu */
 function protectSteps(x: ControllerWork, ids: SortedSet<number>): void {
   const { state } = x
-  state.lasting = x.wrote(279, union(state.lasting, ids))
+  state.lasting = x.wrote(271, union(state.lasting, ids))
 }
 
 /** For steps that are dropped, or whose hosts have other indices. (spec/cluster/controller/transition.mu) */
 function replaceSteps(x: ControllerWork, now: SortedMap<number, Step>): void {
   const { state } = x
-  state.steps = x.wrote(280, now)
-  state.index = x.wrote(281, indexOf(state.steps))
+  state.steps = x.wrote(272, now)
+  state.index = x.wrote(273, indexOf(state.steps))
 }
 
 /**
@@ -4366,7 +4285,7 @@ function afterEvent(x: ControllerWork): void {
   countEvent(x)
   advance(x)
   if (x.asked(
-    282,
+    274,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
@@ -4374,10 +4293,10 @@ function afterEvent(x: ControllerWork): void {
   }
   resumePlans(x)
   reviewStanding(x)
-  if (x.asked(283, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(275, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(284, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(276, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -4387,9 +4306,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(285, state.ringProtocol >= identityProtocol)) {
-    roster = alter(roster, { gone: without(roster.gone, roster.active) })
-  }
+  roster = alter(roster, { gone: without(roster.gone, roster.active) })
   x.emit(RosterChanged$({ kind: 'RosterIs', roster }))
 }
 
@@ -4399,44 +4316,44 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(286, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(277, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(287, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(288, state.stale)) {
+  if (!x.asked(278, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(279, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(289, !state.held)) return // satellites have yet to report
-  if (!x.asked(290, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(291, state.stale && !underWay(x))) {
+  if (!x.asked(280, !state.held)) return // satellites have yet to report
+  if (!x.asked(281, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(282, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(292, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(283, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(293, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:117:5')
+  for (let turn = 0; x.asked(284, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:116:5')
     computeTransition(x)
   }
-  if (x.asked(294, state.stale)) {
-    state.due = x.wrote(295, emptySet<number>())
-    state.backlog = x.wrote(296, emptyMap<number, List<number>>())
+  if (x.asked(285, state.stale)) {
+    state.due = x.wrote(286, emptySet<number>())
+    state.backlog = x.wrote(287, emptyMap<number, List<number>>())
   }
-  if (!x.asked(297, !state.stale)) return // actions are in flight
+  if (!x.asked(288, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(298, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:125:5')
+  for (let turn2 = 0; x.asked(289, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:124:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(299, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(290, size(actions) > 1)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(300, size(absent) >= size(state.members))) {
+    if (x.asked(291, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -4446,7 +4363,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:134:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:133:39')),
         ] as const
       ),
     ),
@@ -4464,13 +4381,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(301, emptySet<number>())
+  state.due = x.wrote(292, emptySet<number>())
   if (x.asked(
-    302,
+    293,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:150:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:149:71').begun
       ),
   )) {
     return next
@@ -4481,11 +4398,11 @@ function takeReady(x: ControllerWork): List<number> {
 /** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:160:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(303, isFull(x, h))) {
-        state.backlog = x.wrote(304, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(294, isFull(x, h))) {
+        state.backlog = x.wrote(295, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -4499,25 +4416,25 @@ function admit(x: ControllerWork, id: number): void {
 /** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:169:54'))
-  for (let turn = 0; x.asked(305, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:169:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:167:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:168:54'))
+  for (let turn = 0; x.asked(296, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:168:5')
     if (x.asked(
-      306,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:10')) &&
+      297,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:41'),
-          'spec/cluster/controller/transition.mu:171:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:41'),
+          'spec/cluster/controller/transition.mu:170:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:171:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:170:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    307,
+    298,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -4529,21 +4446,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      308,
+      299,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:10').deed,
         PseudoAction$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:180:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:179:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(309, false)
+      state.onlyNotified = x.wrote(300, false)
     }
-    state.due = x.wrote(310, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(301, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      311,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:184:39')),
+      302,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:183:39')),
     )
-    state.steps = x.wrote(312, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(303, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -4552,8 +4469,8 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(313, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:198:5')
+  for (let turn = 0; x.asked(304, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:197:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -4573,7 +4490,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:210:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:209:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -4587,12 +4504,12 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(314, planned === null)) {
+  if (x.asked(305, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(315, planned !== null)) return // a member cannot plan
+  if (!x.asked(306, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(316, planned.begins)) {
+    if (x.asked(307, planned.begins)) {
       keepMemory(x, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
@@ -4612,14 +4529,14 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   const { state } = x
   sendDigest(x, planned, isFallback)
   noteFallback(x, isFallback)
-  state.lasting = x.wrote(317, emptySet<number>())
-  state.stale = x.wrote(318, false)
-  state.restarting = x.wrote(319, emptySet<number>())
+  state.lasting = x.wrote(308, emptySet<number>())
+  state.stale = x.wrote(309, false)
+  state.restarting = x.wrote(310, emptySet<number>())
   forgetRefusals(x)
-  state.steps = x.wrote(320, planned)
-  state.index = x.wrote(321, indexOf(state.steps))
-  state.due = x.wrote(322, keysOf(state.steps))
-  state.backlog = x.wrote(323, emptyMap<number, List<number>>())
+  state.steps = x.wrote(311, planned)
+  state.index = x.wrote(312, indexOf(state.steps))
+  state.due = x.wrote(313, keysOf(state.steps))
+  state.backlog = x.wrote(314, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu */
@@ -4628,14 +4545,14 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
   beginMigrations(x, plan)
-  state.lasting = x.wrote(324, unabortable(state.steps, work))
+  state.lasting = x.wrote(315, unabortable(state.steps, work))
   prepareFencing(x, work)
   reviewVacancies(x, plan, urgent)
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(325, plan.notifiesOnce)
+  state.onlyNotified = x.wrote(316, plan.notifiesOnce)
   followTimesOf(x, plan, urgent)
   // this node executes and forwards nothing
-  if (!x.asked(326, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(317, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4654,24 +4571,24 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(327, admitted)) return // the gate has refused it
+  if (!x.asked(318, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(RunOperation$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
-  if (x.asked(328, job.task === taskStart)) {
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:289:45').action
+  if (x.asked(319, job.task === taskStart)) {
     releaseLock(x, job.name)
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(329, has(state.remotes, h))) {
+  if (x.asked(320, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(330, route !== null)) {
+  if (x.asked(321, route !== null)) {
     doubt(x, job.name)
   }
   noteProbed(x, h, job)
-  if (x.asked(331, h === place(x))) {
+  if (x.asked(322, h === place(x))) {
     execute(x, job, route, action)
   }
 }
@@ -4683,28 +4600,28 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:306:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:304:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:308:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:306:59'))
         : false,
   )
-  if (x.asked(332, hostOf(step) === null || unreachable)) {
+  if (x.asked(323, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(333, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(324, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      334,
+      325,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:315:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:313:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(335, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(326, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   if (it2.kind === 'Runs') {
@@ -4724,9 +4641,9 @@ function fire(x: ControllerWork, id: number): void {
     const { host: h5, name: name3 } = it2
     const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
     // the history shows the agent with which the resource has to be stopped
-    if (!x.asked(336, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+    if (!x.asked(327, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
     arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-    if (x.asked(337, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+    if (x.asked(328, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
       rememberErased(x, name3, h5)
     }
     deleteHistory(x, h5, name3)
@@ -4747,12 +4664,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<OpHistoryEntry>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(338, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(329, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(339, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(330, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4762,116 +4679,6 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
         break matched
       }
     }
-  }
-}
-
-/** spec/cluster/older-protocols/status-reports.mu */
-function sendSeparateMessages(x: ControllerWork, mine: MemberStatus, known: Knowledge): void {
-  const { state } = x
-  if (x.asked(340, size(known.doubted) !== 0)) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: known.doubted }),
-    }))
-  }
-  if (x.asked(341, !same(known.carryover, noKnowledge.carryover))) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: CarriedOver$({ kind: 'CarriedOver', ring: state.ring, carryover: known.carryover }),
-    }))
-  }
-  if (x.asked(342, known.neverQuorate && state.ringProtocol >= gateProtocol)) {
-    x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
-  }
-  if (x.asked(343, !same(known.roles, noKnowledge.roles) && state.ringProtocol >= rolesProtocol)) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: RolesKnown$({ kind: 'RolesKnown', ring: state.ring, report: known.roles }),
-    }))
-  }
-  if (x.asked(344, size(known.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: known.deletions }),
-    }))
-  }
-  if (x.asked(345, !known.canPlan && state.ringProtocol >= fallbackProtocol)) {
-    x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
-  }
-  x.emit(Announce$({ kind: 'Announce', word: StateReport$({ kind: 'Brings', ring: state.ring, report: mine }) }))
-}
-
-/** spec/cluster/older-protocols/status-reports.mu */
-function receiveSeparateMessage(x: ControllerWork, msg: ControllerMessage, from2: NodeId): void {
-  const { state } = x
-  matched: {
-    if (msg.kind === 'Brings') {
-      const { ring: theirs, report } = msg
-      if (x.asked(346, same(theirs, state.ring) && has(state.members, from2))) {
-        receiveReport(x, from2, report, separateKnowledge(x, from2))
-        break matched
-      }
-    }
-    if (msg.kind === 'InDoubt') {
-      const { ring: theirs2, resources } = msg
-      if (x.asked(347, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(348, union(state.doubts, resources))
-        break matched
-      }
-    }
-    if (msg.kind === 'CarriedOver') {
-      const { ring: theirs3, carryover } = msg
-      if (x.asked(349, same(theirs3, state.ring))) {
-        state.carried = x.wrote(350, put(state.carried, from2, carryover))
-        break matched
-      }
-    }
-    if (msg.kind === 'NeverQuorate') {
-      const { ring: theirs4 } = msg
-      if (x.asked(351, same(theirs4, state.ring))) {
-        setNeverQuorate(x, union(state.neverQuorate, setOf<NodeId>([from2])))
-        break matched
-      }
-    }
-    if (msg.kind === 'RolesKnown') {
-      const { ring: theirs5, report: report2 } = msg
-      if (x.asked(352, same(theirs5, state.ring))) {
-        state.roleReports = x.wrote(353, put(state.roleReports, from2, report2))
-        break matched
-      }
-    }
-    if (msg.kind === 'DeletionsKnown') {
-      const { ring: theirs6, deletions: known } = msg
-      if (x.asked(354, same(theirs6, state.ring))) {
-        addDeletions(x, known)
-        break matched
-      }
-    }
-    {
-      // the message is for another machine, or its sender's report will cover it
-      break matched
-    }
-  }
-}
-
-/** spec/cluster/older-protocols/status-reports.mu */
-function forgetSeparateMessages(x: ControllerWork): void {
-  const { state } = x
-  state.doubts = x.wrote(355, emptySet<string>())
-  state.carried = x.wrote(356, emptyMap<NodeId, Carryover>())
-  state.roleReports = x.wrote(357, emptyMap<NodeId, RoleReport>())
-}
-
-/**
- * The members of an older ring must plan alike, so they cannot refuse what its oldest member admits.
- * (spec/cluster/older-protocols/status-reports.mu)
- */
-function reportDroppedRoles(x: ControllerWork, protocol: number): void {
-  const { state } = x
-  // no record ceases to count
-  if (!x.asked(358, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) return
-  for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
-    x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
   }
 }
 
@@ -4914,7 +4721,7 @@ function ownKnowledge(x: ControllerReading): Knowledge {
 
 /** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
-  return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
+  return usesUnfencing(state.replica.cluster.cib)
 }
 
 /**
@@ -4954,8 +4761,8 @@ function absencesOf({ state }: ControllerReading, node: NodeId): List<Absence> {
 }
 
 /** spec/cluster/controller/sightings.mu */
-function stateAge({ config, state }: ControllerReading): StateAge {
-  return !config.awaitsSaves || quorumPolicyOf(state.replica.cluster.cib) === 'ignore'
+function stateAge({ state }: ControllerReading): StateAge {
+  return quorumPolicyOf(state.replica.cluster.cib) === 'ignore'
     ? 'AsSaved'
     : state.standing !== 'Unrecognised'
         ? 'SinceQuorum'
@@ -5024,8 +4831,7 @@ function withPending({ state }: ControllerReading, before2: NodeHistory, job: Jo
  * (spec/cluster/controller/fencing.mu)
  */
 function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
-  return state.ringProtocol >= deadManProtocol &&
-    !state.deadManFailed &&
+  return !state.deadManFailed &&
     has(state.fencing, node) &&
     state.replica.cluster.cib.nodes.items.some(
       member => isOnline(member) && mayHave(member, underDeadman(state.replica.cluster.cib))
@@ -5045,10 +4851,10 @@ function fencingTimeout(x: ControllerReading): number {
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:68:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/fencing.mu:66:13').name,
     action,
     timeout: fencingTimeout(x),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:71:44'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/fencing.mu:69:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -5067,11 +4873,10 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:118:24'),
-    'spec/cluster/controller/requests.mu:118:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:117:24'),
+    'spec/cluster/controller/requests.mu:117:7',
   ).name !==
     name2 &&
-    state.ringProtocol >= identityProtocol &&
     !has(online(x), node) &&
     before2.cib.nodes.items.some(other => other.name === name2 && !isClean(other))
 }
@@ -5082,7 +4887,7 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
     state.members,
     setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:31:77'))
+        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:30:77'))
       ).map(([h, n]) => n),
     ),
   )
@@ -5103,28 +4908,22 @@ function senior({ self, state }: ControllerReading): NodeId {
     new List<NodeId>(
       sortBy(
         keysOf(state.reports).items,
-        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:43:58').since, n],
+        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:42:58').since, n],
       ),
     ),
   ) ??
     self
 }
 
-/**
- * Whether a node's clock can advance the cluster's time. In earlier releases any node's could.
- * (spec/cluster/controller/time.mu)
- */
+/** Whether a node's clock can advance the cluster's time. (spec/cluster/controller/time.mu) */
 function keepsTime(x: ControllerReading, node: NodeId): boolean {
-  const { state } = x
-  return state.ringProtocol < seniorClockProtocol || node === senior(x)
+  return node === senior(x)
 }
 
 /** spec/cluster/controller/time.mu */
 function sendsTicks(x: ControllerReading): boolean {
   const { self, state } = x
-  return state.ringProtocol < seniorClockProtocol
-    ? first(state.members) === self
-    : state.phase === 'Acting' && self === senior(x)
+  return state.phase === 'Acting' && self === senior(x)
 }
 
 /** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu) */
@@ -5158,7 +4957,7 @@ function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId)
 function nodeAt({ state }: ControllerReading, host: number): NodeId {
   return min(
     setOf<NodeId>(pairs(state.replica.cluster.hosts).filter(([n, h]) => h === host).map(([n, h]) => n)),
-    'spec/cluster/controller/activation.mu:35:32',
+    'spec/cluster/controller/activation.mu:34:32',
   )
 }
 
@@ -5169,7 +4968,7 @@ function gateView({ state }: ControllerReading): GateView {
     rebooting: nodesBeingRebooted(state.reports),
     excused: state.unheard,
     memory: state.memory,
-    roles: state.ringProtocol >= rolesProtocol ? state.roles : null,
+    roles: state.roles,
   })
 }
 
@@ -5194,10 +4993,8 @@ function isNeverQuorate({ state }: ControllerReading): boolean {
 }
 
 /** spec/cluster/controller/roles.mu */
-function roleReport({ config, state }: ControllerReading): RoleReport {
-  return config.carriesRoles
-    ? RoleReport$({ roles: state.roles, mayHaveForgotten: state.mayHaveForgotten })
-    : noKnowledge.roles
+function roleReport({ state }: ControllerReading): RoleReport {
+  return RoleReport$({ roles: state.roles, mayHaveForgotten: state.mayHaveForgotten })
 }
 
 /**
@@ -5205,20 +5002,16 @@ function roleReport({ config, state }: ControllerReading): RoleReport {
  * (spec/cluster/controller/roles.mu)
  */
 function bindingRoles({ state }: ControllerReading): SortedMap<NodeId, SortedMap<Instance, RoleRecord>> {
-  return state.ringProtocol < rolesProtocol
-    ? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>()
-    : isFencingEnabled(state.replica.cluster.cib)
-        ? state.roles
-        : keepKeys(
-            state.roles,
-            setOf<NodeId>(
-              pairs(state.replica.cluster.hosts).filter(
-                ([n, h]) => isOnline(
-                  itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:109:71'),
-                )
-              ).map(([n, h]) => n),
-            ),
-          )
+  return isFencingEnabled(state.replica.cluster.cib)
+    ? state.roles
+    : keepKeys(
+        state.roles,
+        setOf<NodeId>(
+          pairs(state.replica.cluster.hosts).filter(
+            ([n, h]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:100:71'))
+          ).map(([n, h]) => n),
+        ),
+      )
 }
 
 /** Those of the nodes on which a configured resource may be active. (spec/cluster/controller/roles.mu) */
@@ -5294,8 +5087,8 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:193:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:193:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:192:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:192:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -5306,7 +5099,6 @@ function planInput(x: ControllerReading): PlanInput {
   const { state } = x
   return PlanInput$({
     cluster: withTransientAttributes(state.replica.cluster, state.attributes),
-    protocol: state.ringProtocol,
     earlier: state.steps,
     urgent: underWay(x) || state.waits,
     startingUp: state.waits,
@@ -5323,15 +5115,6 @@ function planInput(x: ControllerReading): PlanInput {
   })
 }
 
-/** spec/cluster/older-protocols/status-reports.mu */
-function separateKnowledge({ state }: ControllerReading, from2: NodeId): Knowledge {
-  return alter(noKnowledge, {
-    doubted: state.doubts,
-    carryover: get(state.carried, from2) ?? noKnowledge.carryover,
-    roles: get(state.roleReports, from2) ?? noKnowledge.roles,
-  })
-}
-
 const settingsOfController: Settings<ControllerConfig> = {
   fields: [
     { name: 'initial', shape: ClusterShape, optional: false },
@@ -5339,26 +5122,14 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'parting', shape: { kind: 'duration' }, optional: true },
     { name: 'window', shape: { kind: 'int' }, optional: true },
     { name: 'comparesPlans', shape: { kind: 'bool' }, optional: true, deployed: true },
-    { name: 'carriesRoles', shape: { kind: 'bool' }, optional: true, deployed: true },
-    { name: 'survivesFailedPlans', shape: { kind: 'bool' }, optional: true, deployed: true },
     { name: 'takesProposals', shape: { kind: 'bool' }, optional: true },
-    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     joining: () => 20000,
     parting: () => 15000,
     window: () => 128,
-    comparesPlans: () => false,
-    carriesRoles: () => false,
-    survivesFailedPlans: () => false,
-    takesProposals: () => false,
-    awaitsSaves: () => false,
-  },
-  deployed: {
     comparesPlans: () => true,
-    carriesRoles: () => true,
-    survivesFailedPlans: () => true,
-    awaitsSaves: () => true,
+    takesProposals: () => false,
   },
   requires: [],
 }
@@ -5375,450 +5146,419 @@ const sites: readonly Site[] = [
   /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 49, column: 50, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
   /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 50, column: 34, text: 'replica.cluster.cib.now := now', field: 'replica' },
   /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 52, column: 5, text: 'replica.cluster.cib := withDeletions(replica.cluster.cib, known)', field: 'replica' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 8, text: 'not config.carriesRoles' },
-  /* 15 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 18 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 8, text: 'ringProtocol >= oneReportProtocol' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 5, text: 'reports[from] := report', field: 'reports' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'known.neverQuorate' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 8, text: 'not known.canPlan' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 147, column: 8, text: 'from == self and report.quorate != quorate' },
-  /* 24 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 8, text: 'members subset keys(reports)' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 8, text: 'node != from' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 8, text: 'from == self' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 177, column: 10, text: 'n == self' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 12, text: 'n == self' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 199, column: 5, text: 'become Acting', field: 'phase' },
-  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 200, column: 8, text: 'tracksSurvivors()' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 10, text: 'n in members' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 8, text: 'down != {}' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 222, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 8, text: 'awaitingNodes' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 223, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 225, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 226, column: 5, text: 'knowledge := {}', field: 'knowledge' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 246, column: 8, text: 'quorum()' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 260, column: 5, text: 'awaitingNodes := false', field: 'waits' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 261, column: 5, text: 'fresh := false', field: 'fresh' },
-  /* 51 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 53 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'config.awaitsSaves and not members subset companions', reason: 'no newcomer has to be saved' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 47, column: 5, text: 'companions := members', field: 'companions' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 48, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 57, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 58, column: 8, text: 'not reportAwaitsSave' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 64, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 65, column: 8, text: 'not quorumAwaitsSave' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 88, column: 46, text: 'companions := companions & along', field: 'companions' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 90, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 91, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 98, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 99, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 101, column: 7, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 115, column: 10, text: 'config.awaitsSaves and standing != Recognised', reason: 'it cannot change' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 117, column: 5, text: 'standing := if not quorum() then Unrecognised else if forall _, h in absent: isClean(replica.cluster.cib.nodes[h]) then Recognised else WhileQuorate', field: 'standing' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 40, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 5, text: 'survived := false', field: 'survived' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 49, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 51, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 51, column: 8, text: 'Some(host) == place()' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 51, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withFailCountSet(own, entry)', field: 'own' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 61, column: 8, text: 'Some(host) == place()' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 61, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 68, column: 8, text: 'self in nodes' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 68, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 71, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 86 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 79, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 80, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 88, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 89 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 96, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 103, column: 8, text: 'Some(h) == place()' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 103, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 107, column: 8, text: 'Some(h) == place()' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 111, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 19, column: 18, text: 'from in keys(reports)' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 14, text: 'from == self' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine != {}' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 38, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 8, text: 'requests == {}' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 48, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 94, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 95, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 100, column: 8, text: 'not alive' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 106, column: 8, text: 'alive or over == {}' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 113, column: 8, text: 'node == self' },
-  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 121, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 126, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 137, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 144, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 148, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 152, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 96, column: 8, text: 'not quorate' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 142, column: 17, text: 'n in keys(reports)' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 147, column: 8, text: 'given.hosts != before.hosts' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 38, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 41, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 56, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 59, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 8, text: 'self == min(members)' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 8, text: 'host in remotes' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
-  /* 161 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 65, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 66, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 71, column: 8, text: 'self == senior()' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 97, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 112, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 123, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 126, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 138, column: 8, text: 'keepsTime(node)' },
-  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 139, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 142, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 153, column: 12, text: 'corrected < date' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 155, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 165, column: 8, text: 'name in locks' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 165, column: 24, text: 'locks := locks - { name }', field: 'locks' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 168, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 169, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 175, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 34, text: 'partial := true', field: 'partial' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 24, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 33, column: 5, text: 'partial := false', field: 'partial' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 35, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 40, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 49, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 54, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 66, column: 8, text: 'isGated' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 198 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 81, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 93, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 101, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 102, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 41, text: 'memory := now', field: 'memory' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 109, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 115, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 116, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 121, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 35, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 38, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 39, column: 8, text: 'target != node' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 39, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 44, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 47, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 60, column: 12, text: 'history.class != "stonith"' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 62, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 69, column: 41, text: 'roles := roles - nodes', field: 'roles' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 70, column: 41, text: 'roles := roles & nodes', field: 'roles' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 71, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 85, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 87, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 223 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 89, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 90, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 8, text: 'ringProtocol >= successorsProtocol' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 20, column: 7, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 22, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 28, column: 10, text: 'ringProtocol >= successorsProtocol and no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 34, column: 8, text: 'known != {}' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 34, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 44, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 10, text: 'ringProtocol < successorsProtocol or no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 51, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 239 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 31, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 33, column: 8, text: 'isFallback' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 242 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 42, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 44, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 43, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 44, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 45, column: 12, text: 'unableToPlan == {}' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 52, column: 5, text: 'planFailed := true', field: 'planFailed' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 56, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 58, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 59, column: 8, text: 'phase == Acting' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
-  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 76, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(urgency)' },
-  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 79, column: 8, text: 'not armed(ticketWait)' },
-  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 84, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 96, column: 8, text: 'armed(planPause)' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 96, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 97, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 112, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
-  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 116, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
-  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 123, column: 8, text: 'delayedPlan != UrgentPlan' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 123, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 124, column: 8, text: 'planFailed' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 59, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 67, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'steps := now', field: 'steps' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 71, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'remotes != {} and idle()' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 112, column: 8, text: 'aborted' },
-  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 114, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and not underWay()' },
-  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 293 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 117, column: 11, text: 'aborted and not underWay()' },
-  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 118, column: 8, text: 'aborted' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'due := {}', field: 'due' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 122, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 298 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'next != []' },
-  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 130, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 132, column: 10, text: 'size(absent) >= size(members)' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 5, text: 'due := {}', field: 'due' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 303 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 161, column: 21, text: 'isFull(h)' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 161, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 305 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 171, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 174, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 180, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 181, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 313 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 198, column: 11, text: 'unblockedLasting() != {}' },
-  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'planned == None' },
-  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 241, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'plan.begins' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 275, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart' },
-  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
-  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'Some(h) == place()' },
-  /* 332 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 333 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 334 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 335 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 337 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 338 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 339 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 20, column: 8, text: 'known.doubted != {}' },
-  /* 341 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 21, column: 8, text: 'known.carryover != noKnowledge.carryover' },
-  /* 342 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 24, column: 8, text: 'known.neverQuorate and ringProtocol >= gateProtocol' },
-  /* 343 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 27, column: 8, text: 'known.roles != noKnowledge.roles and ringProtocol >= rolesProtocol' },
-  /* 344 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 30, column: 8, text: 'known.deletions != {} and ringProtocol >= deletionProtocol' },
-  /* 345 */ { kind: 'if', file: 'spec/cluster/older-protocols/status-reports.mu', line: 33, column: 8, text: 'not known.canPlan and ringProtocol >= fallbackProtocol' },
-  /* 346 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 41, column: 41, text: 'theirs == ring and from in members' },
-  /* 347 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 40, text: 'theirs == ring' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 46, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 349 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 44, text: 'theirs == ring' },
-  /* 350 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 47, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 351 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 48, column: 34, text: 'theirs == ring' },
-  /* 352 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 40, text: 'theirs == ring' },
-  /* 353 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 49, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 354 */ { kind: 'where', file: 'spec/cluster/older-protocols/status-reports.mu', line: 50, column: 43, text: 'theirs == ring' },
-  /* 355 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 62, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 356 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 63, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 357 */ { kind: 'assign', file: 'spec/cluster/older-protocols/status-reports.mu', line: 64, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 358 */ { kind: 'when', file: 'spec/cluster/older-protocols/status-reports.mu', line: 69, column: 10, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh', reason: 'no record ceases to count' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
-  /* 361 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'members := {}', field: 'members' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'members := all', field: 'members' },
-  /* 364 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 365 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 367 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 8, text: 'self in keys(reports)' },
-  /* 368 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 253, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 369 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
-  /* 372 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
-  /* 373 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
-  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
-  /* 378 */ { kind: 'where', file, line: 112, column: 49, text: 'theirs == ring and from in members' },
-  /* 379 */ { kind: 'where', file, line: 113, column: 35, text: 'theirs == ring' },
-  /* 380 */ { kind: 'where', file, line: 114, column: 28, text: 'from in keys(reports)' },
-  /* 381 */ { kind: 'where', file, line: 115, column: 42, text: 'from in keys(reports)' },
-  /* 382 */ { kind: 'where', file, line: 116, column: 35, text: 'done and from in keys(reports)' },
-  /* 383 */ { kind: 'where', file, line: 117, column: 42, text: 'theirs == ring' },
-  /* 384 */ { kind: 'where', file, line: 118, column: 42, text: 'theirs == ring' },
-  /* 385 */ { kind: 'if', file, line: 118, column: 63, text: 'fencer == self' },
-  /* 386 */ { kind: 'where', file, line: 121, column: 30, text: 'from in keys(reports)' },
-  /* 387 */ { kind: 'where', file, line: 131, column: 35, text: 'done' },
-  /* 388 */ { kind: 'where', file, line: 132, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 389 */ { kind: 'where', file, line: 133, column: 34, text: 'done' },
-  /* 390 */ { kind: 'where', file, line: 134, column: 28, text: 'not unfencingFailed' },
-  /* 391 */ { kind: 'where', file, line: 136, column: 28, text: 'from in keys(reports)' },
-  /* 392 */ { kind: 'where', file, line: 140, column: 42, text: 'theirs == ring' },
-  /* 393 */ { kind: 'where', file, line: 141, column: 42, text: 'theirs == ring' },
-  /* 394 */ { kind: 'if', file, line: 141, column: 63, text: 'fencer == self' },
-  /* 395 */ { kind: 'where', file, line: 144, column: 30, text: 'from in keys(reports)' },
-  /* 396 */ { kind: 'where', file, line: 146, column: 42, text: 'theirs == ring' },
-  /* 397 */ { kind: 'where', file, line: 147, column: 35, text: 'theirs == ring' },
-  /* 398 */ { kind: 'where', file, line: 149, column: 40, text: 'theirs == ring' },
-  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 402 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 408 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 410 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 411 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 33, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
-  /* 412 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 37, column: 33, text: 'node not in online()' },
-  /* 413 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 414 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 40, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 46, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 64, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
-  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 69, column: 8, text: 'phase == Acting' },
-  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 73, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 75, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 76, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 422 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 85, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 424 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 88, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 426 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 95, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 111, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 8, text: 'without != inGracePeriod' },
-  /* 429 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 115, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 430 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 116, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 431 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
-  /* 433 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 74, column: 8, text: 'phase == Acting' },
-  /* 435 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 82, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 437 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 438 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 88, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 439 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 107, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 440 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 441 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 29, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 442 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 30, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 443 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 52, column: 8, text: 'dissenter != None' },
-  /* 444 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 51, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 445 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 446 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 54, column: 8, text: 'usesTickets or afterHalt' },
-  /* 447 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 448 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 57, column: 15, text: 'usesTickets' },
-  /* 449 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 8, text: 'not armed(planPause)' },
-  /* 450 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 63, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
-  /* 451 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 64, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 452 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 69, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 453 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 89, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
-  /* 454 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 105, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 14 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 90, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 90, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 5, text: 'reports[from] := report', field: 'reports' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 5, text: 'knowledge[from] := known', field: 'knowledge' },
+  /* 19 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 8, text: 'known.neverQuorate' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 8, text: 'not known.canPlan' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 8, text: 'from == self and report.quorate != quorate' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 8, text: 'members subset keys(reports)' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 48, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 5, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 5, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 8, text: 'node != from' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 23, text: 'knowledge[from].roles.roles := knowledge[from].roles.roles - { node }', field: 'knowledge' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 8, text: 'from == self' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 163, column: 10, text: 'n == self' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 169, column: 12, text: 'n == self' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 5, text: 'become Acting', field: 'phase' },
+  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 186, column: 8, text: 'tracksSurvivors()' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 10, text: 'n in members' },
+  /* 40 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 198, column: 8, text: 'down != {}' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 208, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 209, column: 8, text: 'awaitingNodes' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 209, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 211, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 5, text: 'knowledge := {}', field: 'knowledge' },
+  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 231, column: 8, text: 'quorum()' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 245, column: 5, text: 'awaitingNodes := false', field: 'waits' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 246, column: 5, text: 'fresh := false', field: 'fresh' },
+  /* 49 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 44, column: 10, text: 'quorate or quorumPolicyOf(replica.cluster.cib) == "ignore"', reason: 'a newcomer can start nothing on this ring' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 45, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 46, column: 10, text: 'not members subset companions', reason: 'no newcomer has to be saved' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 47, column: 5, text: 'companions := members', field: 'companions' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 48, column: 5, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 57, column: 5, text: 'reportAwaitsSave := mustAwaitSave()', field: 'reportAwaitsSave' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 58, column: 8, text: 'not reportAwaitsSave' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 64, column: 5, text: 'quorumAwaitsSave := quorate and mustAwaitSave()', field: 'quorumAwaitsSave' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 65, column: 8, text: 'not quorumAwaitsSave' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 88, column: 46, text: 'companions := companions & along', field: 'companions' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 90, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 91, column: 5, text: 'quorumAwaitsSave := false', field: 'quorumAwaitsSave' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 98, column: 5, text: 'seen := seen + { n: r.since for n, r in reports where r.since > get(seen, n) ?? 0 }', field: 'seen' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 99, column: 5, text: 'asOf := seen + { n: ring.seq for n in members }', field: 'asOf' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 101, column: 7, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 102, column: 7, text: 'asOf[n] := max(append([a.seq for a in absencesOf(n)], seen[n]))', field: 'asOf' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 115, column: 10, text: 'standing != Recognised', reason: 'it cannot change' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 117, column: 5, text: 'standing := if not quorum() then Unrecognised else if forall _, h in absent: isClean(replica.cluster.cib.nodes[h]) then Recognised else WhileQuorate', field: 'standing' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 27, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 30, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 37, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 40, column: 12, text: 'mayBeOutdated and not isConfigured(job, replica.cluster.cib)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 47, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 48, column: 5, text: 'survived := false', field: 'survived' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/inherited.mu', line: 49, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 51, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 51, column: 8, text: 'Some(host) == place()' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 51, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 55, column: 8, text: 'Some(host) == place()' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 55, column: 32, text: 'own := withFailCountSet(own, entry)', field: 'own' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 61, column: 8, text: 'Some(host) == place()' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 61, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 68, column: 8, text: 'self in nodes' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 68, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 71, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 79, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 80, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 88, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 96, column: 10, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 97, column: 5, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 103, column: 8, text: 'Some(h) == place()' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 103, column: 29, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/histories.mu', line: 107, column: 8, text: 'Some(h) == place()' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 107, column: 29, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 111, column: 42, text: 'own := withOutdatedParameters(own, names)', field: 'own' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 112, column: 31, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 113, column: 44, text: 'own := withProbeFirst(own, isDue)', field: 'own' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 18, column: 18, text: 'from in keys(reports)' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 101 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine != {}' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 36, column: 5, text: 'delays := if planned is Some(work) then { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 } else {}', field: 'delays' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 37, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => if planned is Some(work) then barredOn(work, h) else barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 45, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 46, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 8, text: 'requests == {}' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 47, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 92, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 93, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 98, column: 8, text: 'not alive' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 104, column: 8, text: 'alive or over == {}' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 111, column: 8, text: 'node == self' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/fencing.mu', line: 119, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 124, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 135, column: 38, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 142, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 146, column: 5, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 150, column: 5, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 22, column: 31, text: 'doubted := doubted + { name }', field: 'doubted' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 24, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(coming)', field: 'doubted' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 27, column: 5, text: 'doubted := {}', field: 'doubted' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 28, column: 33, text: 'doubted := doubted + known.doubted', field: 'doubted' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 33, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 34, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 35, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 39, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 40, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 51, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/migrations.mu', line: 53, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 8, text: 'not aborted' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/migrations.mu', line: 55, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/vacancy.mu', line: 16, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 17, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 24, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 10, text: 'vacant[ticket]' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 25, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/vacancy.mu', line: 26, column: 10, text: 'vacant[ticket] and not done' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/vacancy.mu', line: 30, column: 30, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 29, column: 8, text: 'node == self' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 32, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 95, column: 8, text: 'not quorate' },
+  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 96, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 37, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 39, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 10, text: 'remotes != {}', reason: 'the cluster has no satellites' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 8, text: 'self == min(members)' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 65, column: 8, text: 'host in remotes' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 34, column: 18, text: 'node == self' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 38, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 64, column: 8, text: 'exposed' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 65, column: 12, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 72, column: 10, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 73, column: 5, text: 'released := true', field: 'released' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 96, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 110, column: 8, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 120, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 121, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 122, column: 5, text: 'nextExpiry := nextExpiryIn(plan.transition.work)', field: 'nextExpiry' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 124, column: 28, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 136, column: 8, text: 'keepsTime(node)' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 137, column: 10, text: 'failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 139, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 150, column: 12, text: 'corrected < date' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 152, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 162, column: 8, text: 'name in locks' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 162, column: 24, text: 'locks := locks - { name }', field: 'locks' },
+  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 165, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 166, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 172, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 22, column: 34, text: 'partial := true', field: 'partial' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 23, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 32, column: 5, text: 'partial := false', field: 'partial' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 34, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 39, column: 10, text: 'pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 41, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 48, column: 32, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 53, column: 8, text: 'isActivation(job) and awaitsRenewal(job)' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 91, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 99, column: 5, text: 'retriesAfterRefusal := if isRetry then retriesAfterRefusal + 1 else 0', field: 'retriesAfterRefusal' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 100, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 103, column: 41, text: 'memory := now', field: 'memory' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 105, column: 5, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 107, column: 42, text: 'rememberDoubts(memory, cib, doubted, members)', field: 'memory' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 111, column: 47, text: 'neverQuorate := nodes', field: 'neverQuorate' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 113, column: 5, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 114, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 119, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 32, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 35, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 36, column: 8, text: 'target != node' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 36, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 41, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 44, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 57, column: 12, text: 'history.class != "stonith"' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 59, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 66, column: 41, text: 'roles := roles - nodes', field: 'roles' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 67, column: 41, text: 'roles := roles & nodes', field: 'roles' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 68, column: 29, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 80, column: 5, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 81, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 82, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 88, column: 10, text: 'confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 92, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 18, column: 5, text: 'deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)', field: 'deletions' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 19, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 25, column: 10, text: 'no one in deletions: job.name in one.operations', reason: 'its deletion is on record' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 26, column: 5, text: 'deletions := deletions + deletionOfStray(job, replica.cluster.cib)', field: 'deletions' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 8, text: 'known != {}' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 30, column: 22, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 35, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 40, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 42, column: 10, text: 'no _, h in replica.cluster.hosts & members: isClean(replica.cluster.cib.nodes[h])', reason: 'a member counts as down, and is about to leave' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 46, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and size(members) > 1', reason: 'no member would compare it' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 30, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'armed(planPause)' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 5, text: 'planFailed := true', field: 'planFailed' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 50, column: 44, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 51, column: 30, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 8, text: 'input.urgent or exists _, s in steps: taskOf(s) != ""' },
+  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 72, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 73, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 74, column: 5, text: 'abandonedFor := Some(reason)', field: 'abandonedFor' },
+  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'not armed(urgency)' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 77, column: 8, text: 'not armed(ticketWait)' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 8, text: 'armed(planPause)' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 94, column: 27, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 261 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 108, column: 10, text: 'phase == Acting and timed and armed(planPause) and abandonedFor == Some(DoubtfulGrant)', reason: 'no doubt has ended' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 110, column: 5, text: 'abandonedFor := Some(LostTicket)', field: 'abandonedFor' },
+  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 114, column: 10, text: 'abandonedFor == Some(LostTicket) and armed(planPause) and not isVacating(planInput())', reason: 'no reason has gone' },
+  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 8, text: 'delayedPlan != UrgentPlan' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 121, column: 36, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 122, column: 8, text: 'planFailed' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 56, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 57, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 58, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 41, text: 'unabortableSteps := unabortableSteps + ids', field: 'lasting' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 5, text: 'steps := now', field: 'steps' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'remotes != {} and idle()' },
+  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 109, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 110, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 111, column: 8, text: 'aborted' },
+  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 112, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'aborted and not underWay()' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 284 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 116, column: 11, text: 'aborted and not underWay()' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 8, text: 'aborted' },
+  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 7, text: 'due := {}', field: 'due' },
+  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 121, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 289 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 124, column: 11, text: 'next != []' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 129, column: 8, text: 'size(actions) > 1' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 131, column: 10, text: 'size(absent) >= size(members)' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 5, text: 'due := {}', field: 'due' },
+  /* 293 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 149, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 294 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 160, column: 21, text: 'isFull(h)' },
+  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 160, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 296 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 168, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 170, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 173, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 179, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 180, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 182, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 183, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 304 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 197, column: 11, text: 'unblockedLasting() != {}' },
+  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 238, column: 8, text: 'planned == None' },
+  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 239, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'plan.begins' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 273, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 287, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'job.task == taskStart' },
+  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 293, column: 8, text: 'h in remotes' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'route != None' },
+  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'Some(h) == place()' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 309, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 311, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 314, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 327, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 330, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 344, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 330 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 346, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 331 */ { kind: 'assign', file: 'spec/cluster/controller/replica.mu', line: 30, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'members := {}', field: 'members' },
+  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 334 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 5, text: 'members := all', field: 'members' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 338 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 8, text: 'self in keys(reports)' },
+  /* 339 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 238, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 340 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 69, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 341 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 70, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 342 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 8, text: 'reportAwaitsSave' },
+  /* 343 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 71, column: 55, text: 'quorumAwaitsSave' },
+  /* 344 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 8, text: 'not established' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 75, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 346 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 84, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 85, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 107, column: 27, text: 'mayBeOutdated := true', field: 'mayBeOutdated' },
+  /* 349 */ { kind: 'where', file, line: 104, column: 49, text: 'theirs == ring and from in members' },
+  /* 350 */ { kind: 'where', file, line: 105, column: 35, text: 'theirs == ring' },
+  /* 351 */ { kind: 'where', file, line: 106, column: 28, text: 'from in keys(reports)' },
+  /* 352 */ { kind: 'where', file, line: 107, column: 42, text: 'from in keys(reports)' },
+  /* 353 */ { kind: 'where', file, line: 108, column: 35, text: 'done and from in keys(reports)' },
+  /* 354 */ { kind: 'where', file, line: 109, column: 42, text: 'theirs == ring' },
+  /* 355 */ { kind: 'where', file, line: 110, column: 42, text: 'theirs == ring' },
+  /* 356 */ { kind: 'if', file, line: 110, column: 63, text: 'fencer == self' },
+  /* 357 */ { kind: 'where', file, line: 113, column: 30, text: 'from in keys(reports)' },
+  /* 358 */ { kind: 'where', file, line: 123, column: 35, text: 'done' },
+  /* 359 */ { kind: 'where', file, line: 124, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 360 */ { kind: 'where', file, line: 125, column: 34, text: 'done' },
+  /* 361 */ { kind: 'where', file, line: 126, column: 28, text: 'not unfencingFailed' },
+  /* 362 */ { kind: 'where', file, line: 128, column: 28, text: 'from in keys(reports)' },
+  /* 363 */ { kind: 'where', file, line: 132, column: 42, text: 'theirs == ring' },
+  /* 364 */ { kind: 'where', file, line: 133, column: 42, text: 'theirs == ring' },
+  /* 365 */ { kind: 'if', file, line: 133, column: 63, text: 'fencer == self' },
+  /* 366 */ { kind: 'where', file, line: 136, column: 30, text: 'from in keys(reports)' },
+  /* 367 */ { kind: 'where', file, line: 138, column: 42, text: 'theirs == ring' },
+  /* 368 */ { kind: 'where', file, line: 139, column: 35, text: 'theirs == ring' },
+  /* 369 */ { kind: 'where', file, line: 141, column: 40, text: 'theirs == ring' },
+  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 18, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 371 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 19, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/inherited.mu', line: 22, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 373 */ { kind: 'when', file: 'spec/cluster/controller/histories.mu', line: 28, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/histories.mu', line: 30, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 375 */ { kind: 'if', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 8, text: 'done and action != "on"' },
+  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/fencing.mu', line: 132, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 16, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 378 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 18, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 379 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 22, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 380 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 25, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 381 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 382 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 32, column: 39, text: 'node in keys(replica.cluster.hosts & members)' },
+  /* 383 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 36, column: 33, text: 'node not in online()' },
+  /* 384 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 38, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 385 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 39, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 386 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 45, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 63, column: 5, text: 'doubtedTickets := unsure', field: 'doubtedTickets' },
+  /* 388 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 8, text: 'tickets != replica.cluster.cib.tickets or isRenewed' },
+  /* 389 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 68, column: 8, text: 'phase == Acting' },
+  /* 390 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 72, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 392 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 75, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 398 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
+  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 401 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 46, column: 8, text: 'phase == Acting and underWay()' },
+  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 56, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 84, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 86, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 105, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 45, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 26, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 412 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 27, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 52, column: 8, text: 'usesTickets or afterHalt' },
+  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 53, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 55, column: 15, text: 'usesTickets' },
+  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'not armed(planPause)' },
+  /* 419 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 31, text: 'abandonedFor := None', field: 'abandonedFor' },
+  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 62, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 422 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 87, column: 5, text: 'abandonedFor := Some(HungPlan)', field: 'abandonedFor' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 103, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5828,7 +5568,6 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'replica', shape: ReplicaShape, durable: false },
     { name: 'ring', shape: RingShape, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'ringProtocol', shape: { kind: 'int' }, durable: false },
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: MemberStatusShape }, durable: false },
     { name: 'knowledge', shape: { kind: 'map', key: { kind: 'node' }, of: KnowledgeShape }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
@@ -5961,9 +5700,6 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     },
     { name: 'restarting', shape: { kind: 'set', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
     { name: 'onlyNotified', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
-    { name: 'doubts', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
-    { name: 'carried', shape: { kind: 'map', key: { kind: 'node' }, of: CarryoverShape }, durable: false },
-    { name: 'roleReports', shape: { kind: 'map', key: { kind: 'node' }, of: RoleReportShape }, durable: false },
   ],
   fresh,
   react,
@@ -5972,7 +5708,6 @@ const rules: Rules<ControllerConfig, ControllerState> = {
 
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Loaded
-    | ProtocolAgreed
     | Transitional
     | Regular
     | Synchronized
@@ -6038,7 +5773,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | RemotesSettled
     | RosterChanged
     | Planned
-    | RolesDropped
     | FirstCib
     | TargetRuns
     | NodelistShared
@@ -6067,7 +5801,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   receives: [],
   hears: [
     LoadedShape,
-    ProtocolAgreedShape,
     TransitionalShape,
     RegularShape,
     SynchronizedShape,
@@ -6136,7 +5869,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     RemotesSettledShape,
     RosterChangedShape,
     PlannedShape,
-    RolesDroppedShape,
     FirstCibShape,
     TargetRunsShape,
     NodelistSharedShape,
@@ -6145,7 +5877,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   ],
   sites,
   rules,
-  configure: (self, given, deployed) => configure(settingsOfController, self, given, deployed),
+  configure: (self, given) => configure(settingsOfController, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),

@@ -12,7 +12,6 @@ import type { Instance } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
 import { runScheduler } from '../cluster/steps.ts'
 import { dependencies, dependents, mayHave } from '../cluster/ticket-loss.ts'
-import { rolesProtocol } from '../cluster/versions.ts'
 import type { Cib, NodeEntry, Ticket } from '../policy/cib.ts'
 import { type SchedulerState, promoted, started } from '../policy/state.ts'
 
@@ -52,7 +51,7 @@ const Departure$ = maker<Departure>('activeHere', 'activeElsewhere', 'lastNode')
  */
 export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>): Departure {
   const others = new List<NodeEntry>(
-    indices(cib.nodes).items.filter(h => h !== host).map(h => itemAt(cib.nodes, h, '19:17')),
+    indices(cib.nodes).items.filter(h => h !== host).map(h => itemAt(cib.nodes, h, '18:17')),
   )
   let departure: Departure = Departure$({
     activeHere: emptySet<string>(),
@@ -65,7 +64,7 @@ export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>)
   const work = $attempt<SchedulerState>(() => $delegated('cluster/steps.runScheduler', runScheduler, cib).work)
   for (const t of dependencies(cib).items) {
     const names = dependents(cib, t)
-    if (meets(names, unprobed) || mayHave(itemAt(cib.nodes, host, '25:40'), names)) {
+    if (meets(names, unprobed) || mayHave(itemAt(cib.nodes, host, '24:40'), names)) {
       departure = alter(departure, { activeHere: union(departure.activeHere, setOf<string>([t.ticket])) })
     }
     if (others.items.some(node2 => mayHave(node2, names) && !(isOnline(node2) && stopsOnLoss(work, t, names)))) {
@@ -83,12 +82,8 @@ export function withRememberedRoles(
   cluster: Cluster,
   host: number,
   roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
-  protocol: number,
 ): Departure {
   let departure2: Departure = departure
-  if (protocol < rolesProtocol) {
-    return departure2
-  }
   for (const t of dependencies(cluster.cib).items) {
     for (const name2 of dependents(cluster.cib, t).items) {
       for (const h of keepKeys(
@@ -97,7 +92,7 @@ export function withRememberedRoles(
       ).values) {
         if (h === host) {
           departure2 = alter(departure2, { activeHere: union(departure2.activeHere, setOf<string>([t.ticket])) })
-        } else if (!mayHave(itemAt(cluster.cib.nodes, h, '43:31'), setOf<string>([name2]))) {
+        } else if (!mayHave(itemAt(cluster.cib.nodes, h, '41:31'), setOf<string>([name2]))) {
           departure2 = alter(departure2, {
             activeElsewhere: union(departure2.activeElsewhere, setOf<string>([t.ticket])),
           })

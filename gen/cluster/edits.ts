@@ -30,8 +30,8 @@ export type EditDescription = Rec & {
 /**
  * An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
  * the resources whose parameters it changes. `resolves`: the configurations that were kept on disk after losing a conflict are
- * deleted. The XML includes the standby state of every node, so an edit that changes it clears the overrides made by `SetStandby`.
- * `bytes` estimates by how much the edit enlarges the stored state.
+ * deleted. The XML includes the standby state of every node, so an edit that changes it clears `Configuration.standby`.
+ * Nothing reads `bytes`, but protocol 11 has that field.
  */
 export type Edit = Rec & {
   readonly token: string

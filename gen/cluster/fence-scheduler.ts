@@ -87,7 +87,6 @@ import {
   type Serving,
   ServingShape,
 } from '../cluster/messages.ts'
-import { protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
 import { $hashes } from '../hashes.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types.ts'
 
@@ -231,8 +230,6 @@ const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers',
 export interface FenceSchedulerConfig {
   /** The pause between two rounds. */
   readonly pause: number
-  /** Whether a call is proposed again if its consent was slow. Consent waits for the members' disks. */
-  readonly renewsConsent: boolean
 }
 
 export interface FenceSchedulerState {
@@ -256,8 +253,6 @@ export interface FenceSchedulerState {
   readonly rebooters: SortedMap<NodeId, NodeId>
   /** The targets that this node has fenced on this ring, until that result is delivered. */
   readonly undelivered: SortedSet<NodeId>
-  /** The version of the controllers' protocol that the ring uses. */
-  readonly fencingProtocol: number
   /** Whether this ring has quorum, once all members have reported. */
   readonly ringQuorate: boolean | null
   /** This node's open proposals, by target. */
@@ -301,7 +296,6 @@ function fresh(): FenceSchedulerState {
     rotations: emptyMap<NodeId, Rotation>(),
     rebooters: emptyMap<NodeId, NodeId>(),
     undelivered: emptySet<NodeId>(),
-    fencingProtocol: protocolVersion,
     ringQuorate: null,
     proposals: emptyMap<NodeId, Proposal>(),
     proposed: emptyMap<NodeId, boolean>(),
@@ -325,7 +319,6 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
     rotations: state.rotations,
     rebooters: state.rebooters,
     undelivered: state.undelivered,
-    fencingProtocol: state.fencingProtocol,
     ringQuorate: state.ringQuorate,
     proposals: state.proposals,
     proposed: state.proposed,
@@ -343,7 +336,7 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .with('freshConsent', () => ignoring('only its being armed matters'))
     .with('start', () => x => onStart(x))
     .with('callTimeout', () => (x, { body }) => onCallTimeout(x, body as CallTimeout))
-    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
+    .with('ProtocolAgreed', () => x => onProtocolAgreed(x))
     .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
     .with('SwitchOnWanted', () => (x, { body }) => onSwitchOnWanted(x, body as SwitchOnWanted))
     .with('NotSwitchingOff', () => (x, { body }) => onNotSwitchingOff(x, body as NotSwitchingOff))
@@ -361,7 +354,7 @@ function react(name: string): Reaction<FenceSchedulerWork> {
 /** spec/cluster/fencer/consent.mu */
 function onStart(x: FenceSchedulerWork): void {
   const { state } = x
-  if (!x.asked(49, size(state.storedCalls) !== 0)) return x.refuse(49) // no call was in flight
+  if (!x.asked(47, size(state.storedCalls) !== 0)) return x.refuse(47) // no call was in flight
   inherit(x, state.storedCalls)
   publishCalls(x)
 }
@@ -369,11 +362,11 @@ function onStart(x: FenceSchedulerWork): void {
 /** spec/cluster/fencer/consent.mu */
 function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
   const { state } = x
-  state.inheritedCalls = x.wrote(50, without(state.inheritedCalls, setOf<SwitchOn>([call])))
+  state.inheritedCalls = x.wrote(48, without(state.inheritedCalls, setOf<SwitchOn>([call])))
   x.emit(SwitchOnTimedOut$({ kind: 'SwitchOnTimedOut', call }))
   publishCalls(x)
-  if (!x.asked(51, has(state.orphanedCalls, call))) return x.refuse(51) // no report has waited for this call
-  state.orphanedCalls = x.wrote(52, without(state.orphanedCalls, setOf<SwitchOn>([call])))
+  if (!x.asked(49, has(state.orphanedCalls, call))) return x.refuse(49) // no report has waited for this call
+  state.orphanedCalls = x.wrote(50, without(state.orphanedCalls, setOf<SwitchOn>([call])))
   reportEnd(x, call.node)
 }
 
@@ -381,14 +374,12 @@ function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
  * This precedes the node's status report, and thus any fencing on the new ring.
  * (spec/cluster/fencer/consent.mu)
  */
-function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): void {
+function onProtocolAgreed(x: FenceSchedulerWork): void {
   const { state } = x
-  state.fencingProtocol = x.wrote(53, protocol)
-  if (!x.asked(54, state.formed !== null)) return x.refuse(54) // there is nothing to pass on
+  if (!x.asked(51, state.formed !== null)) return x.refuse(51) // there is nothing to pass on
   const ring = state.formed
   if (ring !== null) {
-    // there is nothing to pass on
-    if (!x.asked(55, coordinates(x) && size(state.inheritedCalls) !== 0)) return x.refuse(55)
+    if (!x.asked(52, size(state.inheritedCalls) !== 0)) return x.refuse(52) // there is nothing to pass on
     x.emit(Announce$({
       kind: 'Announce',
       word: SwitchOnsInFlight$({ kind: 'SwitchOnsInFlight', ring, calls: state.inheritedCalls }),
@@ -399,10 +390,10 @@ function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): 
 /** spec/cluster/fencer/consent.mu */
 function onServing(x: FenceSchedulerWork, { quorate }: Serving): void {
   const { state } = x
-  state.ringQuorate = x.wrote(56, quorate)
-  state.newcomers = x.wrote(57, emptySet<NodeId>())
+  state.ringQuorate = x.wrote(53, quorate)
+  state.newcomers = x.wrote(54, emptySet<NodeId>())
   for (const [node, proposal] of pairs(state.proposals)) {
-    if (x.asked(58, size(proposal.awaited) === 0)) {
+    if (x.asked(55, size(proposal.awaited) === 0)) {
       propose(x, node)
     }
   }
@@ -413,7 +404,7 @@ function onSwitchOnWanted(x: FenceSchedulerWork, { proposal, deserted }: SwitchO
   const { state } = x
   const key = proposal.node
   state.proposals = x.wrote(
-    59,
+    56,
     put(state.proposals, key, Proposal$({ call: proposal, deserted, awaited: emptySet<NodeId>() })),
   )
   propose(x, proposal.node)
@@ -431,29 +422,29 @@ function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff)
 /** spec/cluster/fencer/consent.mu */
 function onSwitchOnFinished(x: FenceSchedulerWork, { node }: SwitchOnFinished): void {
   const { state } = x
-  if (!x.asked(60, has(state.proposed, node))) return x.refuse(60) // no member knows of a call
-  state.proposed = x.wrote(61, put(state.proposed, node, false))
+  if (!x.asked(57, has(state.proposed, node))) return x.refuse(57) // no member knows of a call
+  state.proposed = x.wrote(58, put(state.proposed, node, false))
   reportEnd(x, node)
 }
 
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
   suspendConsent(x, members)
-  state.formed = x.wrote(62, ring)
+  state.formed = x.wrote(59, ring)
   for (const node of keysOf(state.rotations).items) {
     x.cancel(retry(node))
   }
-  state.needed = x.wrote(63, emptyMap<NodeId, Request>())
-  state.ordered = x.wrote(64, emptyMap<NodeId, Request>())
-  state.rotations = x.wrote(65, emptyMap<NodeId, Rotation>())
-  state.rebooters = x.wrote(66, emptyMap<NodeId, NodeId>())
-  state.undelivered = x.wrote(67, emptySet<NodeId>())
-  state.joined = x.wrote(68, members)
+  state.needed = x.wrote(60, emptyMap<NodeId, Request>())
+  state.ordered = x.wrote(61, emptyMap<NodeId, Request>())
+  state.rotations = x.wrote(62, emptyMap<NodeId, Rotation>())
+  state.rebooters = x.wrote(63, emptyMap<NodeId, NodeId>())
+  state.undelivered = x.wrote(64, emptySet<NodeId>())
+  state.joined = x.wrote(65, members)
 }
 
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
-  state.needed = x.wrote(69, requests)
+  state.needed = x.wrote(66, requests)
   reconcile(x)
 }
 
@@ -463,12 +454,12 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
   const open = get(state.ordered, node)
   matched: {
     if (open !== null) {
-      if (x.asked(70, coordinates(x) && open.action !== 'on')) {
-        if (x.asked(71, request.action === 'on')) {
+      if (x.asked(67, open.action !== 'on')) {
+        if (x.asked(68, request.action === 'on')) {
           x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
         }
         // the open request stands
-        if (!x.asked(72, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(72)
+        if (!x.asked(69, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(69)
         break matched
       }
     }
@@ -476,7 +467,7 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
       break matched
     }
   }
-  state.ordered = x.wrote(73, put(state.ordered, node, request))
+  state.ordered = x.wrote(70, put(state.ordered, node, request))
   reconcile(x)
 }
 
@@ -486,7 +477,7 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
  */
 function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   const { state } = x
-  if (x.asked(74, has(keysOf(state.ordered), node))) {
+  if (x.asked(71, has(keysOf(state.ordered), node))) {
     endOrder(x, node)
   }
 }
@@ -497,19 +488,16 @@ function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
 
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
   const { self, state } = x
-  if (x.asked(75, done2 && action !== 'on')) {
-    state.undelivered = x.wrote(76, union(state.undelivered, setOf<NodeId>([node])))
+  if (x.asked(72, done2 && action !== 'on')) {
+    state.undelivered = x.wrote(73, union(state.undelivered, setOf<NodeId>([node])))
   }
-  if (x.asked(77, action !== 'on')) {
+  if (x.asked(74, action !== 'on')) {
     x.emit(Announce$({ kind: 'Announce', word: Fenced$({ kind: 'Fenced', node, done: done2, succeeded }) }))
   } else {
     const ring = state.formed
     matched: {
       if (ring !== null) {
-        if (x.asked(
-          78,
-          !done2 && coordinates(x) && has(state.rotations, node) && size(remaining(x, node, self, succeeded)) !== 0,
-        )) {
+        if (x.asked(75, !done2 && has(state.rotations, node) && size(remaining(x, node, self, succeeded)) !== 0)) {
           x.emit(Announce$({
             kind: 'Announce',
             word: UnfencingPassed$({ kind: 'UnfencingPassed', ring, node, succeeded }),
@@ -530,8 +518,8 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched: {
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(79, done2 && from2 === self)) {
-        state.undelivered = x.wrote(80, without(state.undelivered, setOf<NodeId>([node])))
+      if (x.asked(76, done2 && from2 === self)) {
+        state.undelivered = x.wrote(77, without(state.undelivered, setOf<NodeId>([node])))
         break matched
       }
     }
@@ -542,7 +530,7 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched2: {
     if (msg.kind === 'Fenced') {
       const { node: node2, done: done3, succeeded } = msg
-      if (x.asked(81, done3)) {
+      if (x.asked(78, done3)) {
         x.emit(FencedBy$({ kind: 'FencedBy', fencer: from2, node: node2, succeeded }))
         break matched2
       }
@@ -554,52 +542,52 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched3: {
     if (msg.kind === 'Fenced') {
       const { node: node3, done: done4 } = msg
-      if (x.asked(82, !done4 && isUnfencing(x, node3))) {
+      if (x.asked(79, !done4 && isUnfencing(x, node3))) {
         x.ignore('the request was withdrawn')
         break matched3
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node4, done: done5, succeeded: succeeded2 } = msg
-      if (x.asked(83, !done5)) {
+      if (x.asked(80, !done5)) {
         passOn(x, node4, from2, isUndone(x, node4) ? emptySet<Call>() : succeeded2)
         break matched3
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node5 } = msg
-      if (x.asked(84, has(keysOf(state.ordered), node5))) {
-        state.needed = x.wrote(85, dropKeys(state.needed, setOf<NodeId>([node5])))
+      if (x.asked(81, has(keysOf(state.ordered), node5))) {
+        state.needed = x.wrote(82, dropKeys(state.needed, setOf<NodeId>([node5])))
         endOrder(x, node5)
         break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node6, done: done6 } = msg
-      if (x.asked(86, !done6)) {
+      if (x.asked(83, !done6)) {
         passOn(x, node6, from2, emptySet<Call>())
         break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node7 } = msg
-      if (x.asked(87, has(state.ordered, node7) && isUnfencing(x, node7))) {
-        state.needed = x.wrote(88, dropKeys(state.needed, setOf<NodeId>([node7])))
+      if (x.asked(84, has(state.ordered, node7) && isUnfencing(x, node7))) {
+        state.needed = x.wrote(85, dropKeys(state.needed, setOf<NodeId>([node7])))
         endOrder(x, node7)
         break matched3
       }
     }
     if (msg.kind === 'UnfencingPassed') {
       const { ring, node: node8, succeeded: succeeded3 } = msg
-      if (x.asked(89, same(ring, state.formed) && isUnfencing(x, node8))) {
+      if (x.asked(86, same(ring, state.formed) && isUnfencing(x, node8))) {
         state.rotations = x.wrote(
-          90,
+          87,
           put(
             state.rotations,
             node8,
-            alter(valueAt(state.rotations, node8, '193:9'), {
+            alter(valueAt(state.rotations, node8, '181:9'), {
               tried: union(
-                valueAt(state.rotations, node8, '193:40').tried ?? emptySet<NodeId>(),
+                valueAt(state.rotations, node8, '181:40').tried ?? emptySet<NodeId>(),
                 setOf<NodeId>([from2]),
               ),
             }),
@@ -611,15 +599,8 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
     }
     if (msg.kind === 'StatusReport') {
       const { ring: ring2, report } = msg
-      if (x.asked(91, same(ring2, state.formed))) {
+      if (x.asked(88, same(ring2, state.formed))) {
         noteReport(x, from2, report)
-        break matched3
-      }
-    }
-    if (msg.kind === 'Brings') {
-      const { ring: ring3, report: report2 } = msg
-      if (x.asked(92, same(ring3, state.formed))) {
-        noteReport(x, from2, report2)
         break matched3
       }
     }
@@ -703,44 +684,37 @@ function publishCalls(x: FenceSchedulerWork): void {
  * the quorum. (spec/cluster/fencer/consent.mu)
  */
 function propose(x: FenceSchedulerWork, node: NodeId): void {
-  const { config, state } = x
+  const { state } = x
   x.emit(ConsentAsked$({ kind: 'ConsentAsked', node }))
-  if (x.asked(10, !coordinates(x))) {
-    decide(x, node, true)
-  } else if (x.asked(
-    11,
-    state.ringQuorate === false && valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:102:46').deserted,
+  if (x.asked(
+    10,
+    state.ringQuorate === false && valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:99:39').deserted,
   )) {
     decide(x, node, false)
   } else {
     const ring = state.formed
     matched: {
       if (ring !== null) {
-        if (x.asked(12, state.ringQuorate !== null)) {
+        if (x.asked(11, state.ringQuorate !== null)) {
           state.proposals = x.wrote(
-            13,
+            12,
             put(
               state.proposals,
               node,
-              alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:105:7'), { awaited: state.joined }),
+              alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:102:7'), { awaited: state.joined }),
             ),
           )
-          state.proposed = x.wrote(14, put(state.proposed, node, true))
-          if (x.asked(15, config.renewsConsent)) {
-            x.arm(
-              freshConsent(node),
-              delay(
-                div(consentLasts, 2, 'spec/cluster/fencer/consent.mu:40:36'),
-                'spec/cluster/fencer/consent.mu:107:33',
-              ),
-            )
-          }
+          state.proposed = x.wrote(13, put(state.proposed, node, true))
+          x.arm(
+            freshConsent(node),
+            delay(div(consentLasts, 2, 'spec/cluster/fencer/consent.mu:40:36'), 'spec/cluster/fencer/consent.mu:104:7'),
+          )
           x.emit(Announce$({
             kind: 'Announce',
             word: SwitchOnProposed$({
               kind: 'SwitchOnProposed',
               ring,
-              call: valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:108:55').call,
+              call: valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:105:55').call,
             }),
           }))
           break matched
@@ -756,7 +730,7 @@ function propose(x: FenceSchedulerWork, node: NodeId): void {
 /** spec/cluster/fencer/consent.mu */
 function decide(x: FenceSchedulerWork, node: NodeId, allowed: boolean): void {
   const { state } = x
-  state.proposals = x.wrote(16, dropKeys(state.proposals, setOf<NodeId>([node])))
+  state.proposals = x.wrote(14, dropKeys(state.proposals, setOf<NodeId>([node])))
   x.emit(SwitchOnDecided$({ kind: 'SwitchOnDecided', node, allowed }))
 }
 
@@ -766,10 +740,9 @@ function decide(x: FenceSchedulerWork, node: NodeId, allowed: boolean): void {
  */
 function reportEnd(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
-  // this daemon has not finished any calls
-  if (!x.asked(17, coordinates(x) && get(state.proposed, node) === false)) return
+  if (!x.asked(15, get(state.proposed, node) === false)) return // this daemon has not finished any calls
   // the call of an earlier daemon may still be in flight
-  if (!x.asked(18, !state.orphanedCalls.items.some(c => c.node === node))) return
+  if (!x.asked(16, !state.orphanedCalls.items.some(c => c.node === node))) return
   x.emit(Announce$({ kind: 'Announce', word: SwitchOnEnded$({ kind: 'SwitchOnEnded', node }) }))
 }
 
@@ -779,16 +752,16 @@ function receiveConsent(x: FenceSchedulerWork, msg: ControllerMessage, from2: No
   matched: {
     if (msg.kind === 'SwitchOnProposed') {
       const { ring, call } = msg
-      if (x.asked(19, same(ring, state.formed))) {
-        state.currentCalls = x.wrote(20, union(state.currentCalls, setOf<SwitchOn>([call])))
-        if (x.asked(21, isUndone(x, call.node))) {
+      if (x.asked(17, same(ring, state.formed))) {
+        state.currentCalls = x.wrote(18, union(state.currentCalls, setOf<SwitchOn>([call])))
+        if (x.asked(19, isUndone(x, call.node))) {
           const key = call.node
           state.rotations = x.wrote(
-            22,
+            20,
             put(
               state.rotations,
               key,
-              alter(valueAt(state.rotations, key, 'spec/cluster/fencer/consent.mu:134:34'), {
+              alter(valueAt(state.rotations, key, 'spec/cluster/fencer/consent.mu:131:34'), {
                 succeeded: emptySet<Call>(),
               }),
             ),
@@ -801,14 +774,14 @@ function receiveConsent(x: FenceSchedulerWork, msg: ControllerMessage, from2: No
     }
     if (msg.kind === 'SwitchOnConsent') {
       const { ring: ring2, call: own } = msg
-      if (x.asked(23, same(ring2, state.formed) && own.fencer === self && has(state.proposals, own.node))) {
+      if (x.asked(21, same(ring2, state.formed) && own.fencer === self && has(state.proposals, own.node))) {
         count(x, own.node, from2)
         break matched
       }
     }
     if (msg.kind === 'SwitchOnsInFlight') {
       const { ring: ring3, calls } = msg
-      if (x.asked(24, same(ring3, state.formed))) {
+      if (x.asked(22, same(ring3, state.formed))) {
         inherit(x, has(state.newcomers, from2) ? calls : without(calls, state.inheritedCalls))
         publishCalls(x)
         for (const node of setOf<NodeId>(calls.items.filter(c => c.fencer === self).map(c => c.node)).items) {
@@ -826,9 +799,9 @@ function receiveConsent(x: FenceSchedulerWork, msg: ControllerMessage, from2: No
       for (const call2 of ended.items) {
         x.cancel(callTimeout(call2))
       }
-      state.currentCalls = x.wrote(25, without(state.currentCalls, ended))
-      state.inheritedCalls = x.wrote(26, without(state.inheritedCalls, ended))
-      state.orphanedCalls = x.wrote(27, without(state.orphanedCalls, ended))
+      state.currentCalls = x.wrote(23, without(state.currentCalls, ended))
+      state.inheritedCalls = x.wrote(24, without(state.inheritedCalls, ended))
+      state.orphanedCalls = x.wrote(25, without(state.orphanedCalls, ended))
       publishCalls(x)
       break matched
     }
@@ -841,23 +814,23 @@ function receiveConsent(x: FenceSchedulerWork, msg: ControllerMessage, from2: No
 
 /** spec/cluster/fencer/consent.mu */
 function count(x: FenceSchedulerWork, node: NodeId, from2: NodeId): void {
-  const { config, state } = x
+  const { state } = x
   state.proposals = x.wrote(
-    28,
+    26,
     put(
       state.proposals,
       node,
-      alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:160:5'), {
+      alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:157:5'), {
         awaited: without(
-          valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:160:32').awaited,
+          valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:157:32').awaited,
           setOf<NodeId>([from2]),
         ),
       }),
     ),
   )
   // other members have yet to consent
-  if (!x.asked(29, size(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:161:10').awaited) === 0)) return
-  if (x.asked(30, config.renewsConsent && !has(state.armed, freshConsent(node)))) {
+  if (!x.asked(27, size(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:158:10').awaited) === 0)) return
+  if (x.asked(28, !has(state.armed, freshConsent(node)))) {
     propose(x, node)
   } else {
     decide(x, node, true)
@@ -866,7 +839,7 @@ function count(x: FenceSchedulerWork, node: NodeId, from2: NodeId): void {
 
 function endOrder(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
-  state.ordered = x.wrote(31, dropKeys(state.ordered, setOf<NodeId>([node])))
+  state.ordered = x.wrote(29, dropKeys(state.ordered, setOf<NodeId>([node])))
   reconcile(x)
 }
 
@@ -874,34 +847,31 @@ function endOrder(x: FenceSchedulerWork, node: NodeId): void {
 function reconcile(x: FenceSchedulerWork): void {
   const { state } = x
   for (const [node, request] of pairs(keepKeys(state.ordered, keysOf(state.needed)))) {
-    if (x.asked(
-      32,
-      request.action === 'on' && valueAt(state.needed, node, '111:37').action !== 'on' && coordinates(x),
-    )) {
-      state.ordered = x.wrote(33, dropKeys(state.ordered, setOf<NodeId>([node])))
+    if (x.asked(30, request.action === 'on' && valueAt(state.needed, node, '104:37').action !== 'on')) {
+      state.ordered = x.wrote(31, dropKeys(state.ordered, setOf<NodeId>([node])))
       x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
     }
   }
   const requests = merge(state.needed, state.ordered)
   for (const [node2, rotation] of pairs(state.rotations)) {
     if (x.asked(
-      34,
-      !has(keysOf(requests), node2) || valueAt(requests, node2, '118:40').action !== rotation.request.action,
+      32,
+      !has(keysOf(requests), node2) || valueAt(requests, node2, '111:40').action !== rotation.request.action,
     )) {
-      state.rotations = x.wrote(35, dropKeys(state.rotations, setOf<NodeId>([node2])))
+      state.rotations = x.wrote(33, dropKeys(state.rotations, setOf<NodeId>([node2])))
       x.cancel(retry(node2))
       x.emit(FencingWithdrawn$({ kind: 'FencingWithdrawn', node: node2 }))
     }
   }
   for (const [node3, request2] of pairs(requests)) {
-    if (x.asked(36, has(keysOf(state.rotations), node3))) {
+    if (x.asked(34, has(keysOf(state.rotations), node3))) {
       state.rotations = x.wrote(
-        37,
-        put(state.rotations, node3, alter(valueAt(state.rotations, node3, '126:9'), { request: request2 })),
+        35,
+        put(state.rotations, node3, alter(valueAt(state.rotations, node3, '119:9'), { request: request2 })),
       )
     } else {
       state.rotations = x.wrote(
-        38,
+        36,
         put(
           state.rotations,
           node3,
@@ -921,11 +891,11 @@ function reconcile(x: FenceSchedulerWork): void {
 
 function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   const { self, state } = x
-  const rotation = valueAt(state.rotations, node, '140:20')
-  if (!x.asked(39, itemAt(rotation.fencers, 0, '141:10') === self)) return // another member has its turn
+  const rotation = valueAt(state.rotations, node, '133:20')
+  if (!x.asked(37, itemAt(rotation.fencers, 0, '134:10') === self)) return // another member has its turn
   // the target has just been fenced, and that result will end the request
-  if (!x.asked(40, !has(state.undelivered, node))) return
-  const othersTried: boolean | null = (rotation.request.action === 'on' && coordinates(x)
+  if (!x.asked(38, !has(state.undelivered, node))) return
+  const othersTried: boolean | null = (rotation.request.action === 'on'
     ? subset(without(state.joined, setOf<NodeId>([self])), rotation.tried ?? emptySet<NodeId>())
     : null) as boolean | null
   x.emit(FencingWanted$({
@@ -938,9 +908,9 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
 function noteReport(x: FenceSchedulerWork, from2: NodeId, report: MemberStatus): void {
   const { state } = x
   x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
-  state.incarnations = x.wrote(41, put(state.incarnations, from2, report.since))
+  state.incarnations = x.wrote(39, put(state.incarnations, from2, report.since))
   state.rebooters = x.wrote(
-    42,
+    40,
     merge(
       state.rebooters,
       mapOf<NodeId, NodeId>(keysOf(report.rebooting).items.map(target => [target, from2] as const)),
@@ -953,16 +923,16 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
   const { config, self, state } = x
   // the request was withdrawn
   if (!x.asked(
-    43,
+    41,
     has(keysOf(state.rotations), node) &&
-      itemAt(valueAt(state.rotations, node, '216:38').fencers, 0, '216:38') === from2,
+      itemAt(valueAt(state.rotations, node, '203:38').fencers, 0, '203:38') === from2,
   )) return
-  const rotation = valueAt(state.rotations, node, '217:20')
+  const rotation = valueAt(state.rotations, node, '204:20')
   const all = fencersOf(x, node, rotation.request.action)
   const rest = remaining(x, node, from2, succeeded)
-  if (x.asked(44, size(rest) === 0)) {
+  if (x.asked(42, size(rest) === 0)) {
     state.rotations = x.wrote(
-      45,
+      43,
       put(
         state.rotations,
         node,
@@ -971,15 +941,15 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
     )
     const pause: number = has(keysOf(state.needed), node) ? config.pause : 0
     x.emit(FencingFailed$({ kind: 'FencingFailed', node, action: rotation.request.action, fencers: all, retry: pause }))
-    if (x.asked(46, itemAt(all, 0, '224:10') === self)) {
+    if (x.asked(44, itemAt(all, 0, '211:10') === self)) {
       x.arm(retry(node), config.pause)
     }
-    if (x.asked(47, has(keysOf(state.ordered), node))) {
+    if (x.asked(45, has(keysOf(state.ordered), node))) {
       endOrder(x, node)
     }
   } else {
     state.rotations = x.wrote(
-      48,
+      46,
       put(state.rotations, node, alter(rotation, { fencers: rest, succeeded: union(rotation.succeeded, succeeded) })),
     )
     takeTurn(x, node, 0)
@@ -992,33 +962,22 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
  */
 function isUndone({ state }: FenceSchedulerReading, node: NodeId): boolean {
   return has(state.rotations, node) &&
-    valueAt(state.rotations, node, 'spec/cluster/fencer/consent.mu:172:27').request.action !== 'on' &&
+    valueAt(state.rotations, node, 'spec/cluster/fencer/consent.mu:165:27').request.action !== 'on' &&
     state.currentCalls.items.some(c => c.node === node)
-}
-
-function coordinates({ state }: FenceSchedulerReading): boolean {
-  return state.fencingProtocol >= unfencingProtocol
 }
 
 /**
  * The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
  * member is the first to try its own unfencing. A member that is already rebooting the target comes first.
  */
-function fencersOf(x: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
-  const { state } = x
+function fencersOf({ state }: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
   return action === 'on' && has(state.joined, node)
-    ? concat(
-        List.of<NodeId>(node),
-        new List<NodeId>(without(state.joined, setOf<NodeId>([node])).items.filter(n => coordinates(x))),
-      )
+    ? concat(List.of<NodeId>(node), new List<NodeId>(without(state.joined, setOf<NodeId>([node])).items))
     : new List<NodeId>(sortBy(state.joined.items, n2 => [n2 === node, get(state.rebooters, node) !== n2, n2]))
 }
 
-function isUnfencing(x: FenceSchedulerReading, node: NodeId): boolean {
-  const { state } = x
-  return coordinates(x) &&
-    has(state.rotations, node) &&
-    valueAt(state.rotations, node, '206:78').request.action === 'on'
+function isUnfencing({ state }: FenceSchedulerReading, node: NodeId): boolean {
+  return has(state.rotations, node) && valueAt(state.rotations, node, '193:60').request.action === 'on'
 }
 
 /**
@@ -1027,24 +986,19 @@ function isUnfencing(x: FenceSchedulerReading, node: NodeId): boolean {
  */
 function remaining(x: FenceSchedulerReading, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): List<NodeId> {
   const { state } = x
-  return subset(succeeded, valueAt(state.rotations, node, '211:25').succeeded)
-    ? drop(valueAt(state.rotations, node, '211:61').fencers, 1)
+  return subset(succeeded, valueAt(state.rotations, node, '198:25').succeeded)
+    ? drop(valueAt(state.rotations, node, '198:61').fencers, 1)
     : new List<NodeId>(
-        fencersOf(x, node, valueAt(state.rotations, node, '212:38').request.action).items.filter(n => n !== from2),
+        fencersOf(x, node, valueAt(state.rotations, node, '199:38').request.action).items.filter(n => n !== from2),
       )
 }
 
 const settings: Settings<FenceSchedulerConfig> = {
   fields: [
     { name: 'pause', shape: { kind: 'duration' }, optional: true },
-    { name: 'renewsConsent', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     pause: () => 10000,
-    renewsConsent: () => false,
-  },
-  deployed: {
-    renewsConsent: () => true,
   },
   requires: [],
 }
@@ -1060,89 +1014,85 @@ const sites: readonly Site[] = [
   /* 7 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 61, column: 5, text: 'inheritedCalls := inheritedCalls + calls', field: 'inheritedCalls' },
   /* 8 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 62, column: 5, text: 'orphanedCalls := orphanedCalls + { c for c in calls where c.fencer == self and c.node not in proposed }', field: 'orphanedCalls' },
   /* 9 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 74, column: 5, text: 'storedCalls := currentCalls + inheritedCalls', field: 'storedCalls' },
-  /* 10 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 100, column: 8, text: 'not coordinates()' },
-  /* 11 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 15, text: 'ringQuorate == Some(false) and proposals[node].deserted' },
-  /* 12 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 104, column: 40, text: 'ringQuorate != None' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 105, column: 7, text: 'proposals[node].awaited := joined', field: 'proposals' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 106, column: 7, text: 'proposed[node] := true', field: 'proposed' },
-  /* 15 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 107, column: 10, text: 'config.renewsConsent' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 112, column: 5, text: 'proposals := proposals - { node }', field: 'proposals' },
-  /* 17 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 125, column: 10, text: 'coordinates() and get(proposed, node) == Some(false)', reason: 'this daemon has not finished any calls' },
-  /* 18 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 126, column: 10, text: 'no c in orphanedCalls: c.node == node', reason: 'the call of an earlier daemon may still be in flight' },
-  /* 19 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 132, column: 42, text: 'Some(ring) == formed' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 133, column: 9, text: 'currentCalls := currentCalls + { call }', field: 'currentCalls' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 134, column: 12, text: 'isUndone(call.node)' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 134, column: 34, text: 'rotations[call.node].succeeded := {}', field: 'rotations' },
-  /* 23 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 138, column: 40, text: 'Some(ring) == formed and own.fencer == self and own.node in proposals' },
-  /* 24 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 142, column: 44, text: 'Some(ring) == formed' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 151, column: 9, text: 'currentCalls := currentCalls - ended', field: 'currentCalls' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 152, column: 9, text: 'inheritedCalls := inheritedCalls - ended', field: 'inheritedCalls' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 153, column: 9, text: 'orphanedCalls := orphanedCalls - ended', field: 'orphanedCalls' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 160, column: 5, text: 'proposals[node].awaited := proposals[node].awaited - { from }', field: 'proposals' },
-  /* 29 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 161, column: 10, text: 'proposals[node].awaited == {}', reason: 'other members have yet to consent' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 163, column: 8, text: 'config.renewsConsent and not armed(freshConsent(node))' },
-  /* 31 */ { kind: 'assign', file, line: 104, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 32 */ { kind: 'if', file, line: 111, column: 10, text: 'request.action == "on" and needed[node].action != "on" and coordinates()' },
-  /* 33 */ { kind: 'assign', file, line: 112, column: 9, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 34 */ { kind: 'if', file, line: 118, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
-  /* 35 */ { kind: 'assign', file, line: 119, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
-  /* 36 */ { kind: 'if', file, line: 125, column: 10, text: 'node in keys(rotations)' },
-  /* 37 */ { kind: 'assign', file, line: 126, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
-  /* 38 */ { kind: 'assign', file, line: 128, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
-  /* 39 */ { kind: 'when', file, line: 141, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 40 */ { kind: 'when', file, line: 142, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
-  /* 41 */ { kind: 'assign', file, line: 203, column: 5, text: 'incarnations[from] := report.since', field: 'incarnations' },
-  /* 42 */ { kind: 'assign', file, line: 204, column: 5, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
-  /* 43 */ { kind: 'when', file, line: 216, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
-  /* 44 */ { kind: 'if', file, line: 220, column: 8, text: 'rest == []' },
-  /* 45 */ { kind: 'assign', file, line: 221, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
-  /* 46 */ { kind: 'if', file, line: 224, column: 10, text: 'all[0] == self' },
-  /* 47 */ { kind: 'if', file, line: 225, column: 10, text: 'node in keys(ordered)' },
-  /* 48 */ { kind: 'assign', file, line: 227, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 49 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 44, column: 10, text: 'storedCalls != {}', reason: 'no call was in flight' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 66, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
-  /* 51 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 69, column: 10, text: 'call in orphanedCalls', reason: 'no report has waited for this call' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 70, column: 5, text: 'orphanedCalls := orphanedCalls - { call }', field: 'orphanedCalls' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 80, column: 5, text: 'fencingProtocol := protocol', field: 'fencingProtocol' },
-  /* 54 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 10, text: 'formed is Some(ring) and coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
-  /* 55 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 35, text: 'coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 85, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 86, column: 5, text: 'newcomers := {}', field: 'newcomers' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 88, column: 10, text: 'proposal.awaited == {}' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 93, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 119, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 120, column: 5, text: 'proposed[node] := false', field: 'proposed' },
-  /* 62 */ { kind: 'assign', file, line: 69, column: 5, text: 'formed := Some(ring)', field: 'formed' },
-  /* 63 */ { kind: 'assign', file, line: 71, column: 5, text: 'needed := {}', field: 'needed' },
-  /* 64 */ { kind: 'assign', file, line: 72, column: 5, text: 'ordered := {}', field: 'ordered' },
-  /* 65 */ { kind: 'assign', file, line: 73, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 66 */ { kind: 'assign', file, line: 74, column: 5, text: 'rebooters := {}', field: 'rebooters' },
-  /* 67 */ { kind: 'assign', file, line: 75, column: 5, text: 'undelivered := {}', field: 'undelivered' },
-  /* 68 */ { kind: 'assign', file, line: 76, column: 5, text: 'joined := members', field: 'joined' },
-  /* 69 */ { kind: 'assign', file, line: 86, column: 5, text: 'needed := requests', field: 'needed' },
-  /* 70 */ { kind: 'where', file, line: 91, column: 45, text: 'coordinates() and open.action != "on"' },
-  /* 71 */ { kind: 'if', file, line: 92, column: 10, text: 'request.action == "on"' },
-  /* 72 */ { kind: 'when', file, line: 93, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
-  /* 73 */ { kind: 'assign', file, line: 95, column: 5, text: 'ordered[node] := request', field: 'ordered' },
-  /* 74 */ { kind: 'if', file, line: 101, column: 8, text: 'node in keys(ordered)' },
-  /* 75 */ { kind: 'if', file, line: 159, column: 8, text: 'done and action != "on"' },
-  /* 76 */ { kind: 'assign', file, line: 159, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
-  /* 77 */ { kind: 'if', file, line: 160, column: 8, text: 'action != "on"' },
-  /* 78 */ { kind: 'where', file, line: 163, column: 11, text: 'not done and coordinates() and node in rotations and remaining(node, self, succeeded) != []' },
-  /* 79 */ { kind: 'where', file, line: 174, column: 41, text: 'done and from == self' },
-  /* 80 */ { kind: 'assign', file, line: 175, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
-  /* 81 */ { kind: 'where', file, line: 177, column: 49, text: 'done' },
-  /* 82 */ { kind: 'where', file, line: 181, column: 35, text: 'not done and isUnfencing(node)' },
-  /* 83 */ { kind: 'where', file, line: 182, column: 43, text: 'not done' },
-  /* 84 */ { kind: 'where', file, line: 183, column: 32, text: 'node in keys(ordered)' },
-  /* 85 */ { kind: 'assign', file, line: 184, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 86 */ { kind: 'where', file, line: 187, column: 34, text: 'not done' },
-  /* 87 */ { kind: 'where', file, line: 188, column: 31, text: 'node in ordered and isUnfencing(node)' },
-  /* 88 */ { kind: 'assign', file, line: 189, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 89 */ { kind: 'where', file, line: 192, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
-  /* 90 */ { kind: 'assign', file, line: 193, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
-  /* 91 */ { kind: 'where', file, line: 196, column: 43, text: 'Some(ring) == formed' },
-  /* 92 */ { kind: 'where', file, line: 197, column: 39, text: 'Some(ring) == formed' },
+  /* 10 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 99, column: 8, text: 'ringQuorate == Some(false) and proposals[node].deserted' },
+  /* 11 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 101, column: 40, text: 'ringQuorate != None' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 7, text: 'proposals[node].awaited := joined', field: 'proposals' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 103, column: 7, text: 'proposed[node] := true', field: 'proposed' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 109, column: 5, text: 'proposals := proposals - { node }', field: 'proposals' },
+  /* 15 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 122, column: 10, text: 'get(proposed, node) == Some(false)', reason: 'this daemon has not finished any calls' },
+  /* 16 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 123, column: 10, text: 'no c in orphanedCalls: c.node == node', reason: 'the call of an earlier daemon may still be in flight' },
+  /* 17 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 129, column: 42, text: 'Some(ring) == formed' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 130, column: 9, text: 'currentCalls := currentCalls + { call }', field: 'currentCalls' },
+  /* 19 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 131, column: 12, text: 'isUndone(call.node)' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 131, column: 34, text: 'rotations[call.node].succeeded := {}', field: 'rotations' },
+  /* 21 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 135, column: 40, text: 'Some(ring) == formed and own.fencer == self and own.node in proposals' },
+  /* 22 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 139, column: 44, text: 'Some(ring) == formed' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 148, column: 9, text: 'currentCalls := currentCalls - ended', field: 'currentCalls' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 149, column: 9, text: 'inheritedCalls := inheritedCalls - ended', field: 'inheritedCalls' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 150, column: 9, text: 'orphanedCalls := orphanedCalls - ended', field: 'orphanedCalls' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 157, column: 5, text: 'proposals[node].awaited := proposals[node].awaited - { from }', field: 'proposals' },
+  /* 27 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 158, column: 10, text: 'proposals[node].awaited == {}', reason: 'other members have yet to consent' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 160, column: 8, text: 'not armed(freshConsent(node))' },
+  /* 29 */ { kind: 'assign', file, line: 97, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 30 */ { kind: 'if', file, line: 104, column: 10, text: 'request.action == "on" and needed[node].action != "on"' },
+  /* 31 */ { kind: 'assign', file, line: 105, column: 9, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 32 */ { kind: 'if', file, line: 111, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 33 */ { kind: 'assign', file, line: 112, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 34 */ { kind: 'if', file, line: 118, column: 10, text: 'node in keys(rotations)' },
+  /* 35 */ { kind: 'assign', file, line: 119, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 36 */ { kind: 'assign', file, line: 121, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 37 */ { kind: 'when', file, line: 134, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 38 */ { kind: 'when', file, line: 135, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
+  /* 39 */ { kind: 'assign', file, line: 190, column: 5, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 40 */ { kind: 'assign', file, line: 191, column: 5, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
+  /* 41 */ { kind: 'when', file, line: 203, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
+  /* 42 */ { kind: 'if', file, line: 207, column: 8, text: 'rest == []' },
+  /* 43 */ { kind: 'assign', file, line: 208, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
+  /* 44 */ { kind: 'if', file, line: 211, column: 10, text: 'all[0] == self' },
+  /* 45 */ { kind: 'if', file, line: 212, column: 10, text: 'node in keys(ordered)' },
+  /* 46 */ { kind: 'assign', file, line: 214, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 47 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 44, column: 10, text: 'storedCalls != {}', reason: 'no call was in flight' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 66, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
+  /* 49 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 69, column: 10, text: 'call in orphanedCalls', reason: 'no report has waited for this call' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 70, column: 5, text: 'orphanedCalls := orphanedCalls - { call }', field: 'orphanedCalls' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 80, column: 10, text: 'formed is Some(ring) and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 52 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 80, column: 35, text: 'inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 84, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 85, column: 5, text: 'newcomers := {}', field: 'newcomers' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 87, column: 10, text: 'proposal.awaited == {}' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 92, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
+  /* 57 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 116, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 117, column: 5, text: 'proposed[node] := false', field: 'proposed' },
+  /* 59 */ { kind: 'assign', file, line: 62, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 60 */ { kind: 'assign', file, line: 64, column: 5, text: 'needed := {}', field: 'needed' },
+  /* 61 */ { kind: 'assign', file, line: 65, column: 5, text: 'ordered := {}', field: 'ordered' },
+  /* 62 */ { kind: 'assign', file, line: 66, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 63 */ { kind: 'assign', file, line: 67, column: 5, text: 'rebooters := {}', field: 'rebooters' },
+  /* 64 */ { kind: 'assign', file, line: 68, column: 5, text: 'undelivered := {}', field: 'undelivered' },
+  /* 65 */ { kind: 'assign', file, line: 69, column: 5, text: 'joined := members', field: 'joined' },
+  /* 66 */ { kind: 'assign', file, line: 79, column: 5, text: 'needed := requests', field: 'needed' },
+  /* 67 */ { kind: 'where', file, line: 84, column: 45, text: 'open.action != "on"' },
+  /* 68 */ { kind: 'if', file, line: 85, column: 10, text: 'request.action == "on"' },
+  /* 69 */ { kind: 'when', file, line: 86, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
+  /* 70 */ { kind: 'assign', file, line: 88, column: 5, text: 'ordered[node] := request', field: 'ordered' },
+  /* 71 */ { kind: 'if', file, line: 94, column: 8, text: 'node in keys(ordered)' },
+  /* 72 */ { kind: 'if', file, line: 151, column: 8, text: 'done and action != "on"' },
+  /* 73 */ { kind: 'assign', file, line: 151, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
+  /* 74 */ { kind: 'if', file, line: 152, column: 8, text: 'action != "on"' },
+  /* 75 */ { kind: 'where', file, line: 154, column: 40, text: 'not done and node in rotations and remaining(node, self, succeeded) != []' },
+  /* 76 */ { kind: 'where', file, line: 162, column: 41, text: 'done and from == self' },
+  /* 77 */ { kind: 'assign', file, line: 163, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
+  /* 78 */ { kind: 'where', file, line: 165, column: 49, text: 'done' },
+  /* 79 */ { kind: 'where', file, line: 169, column: 35, text: 'not done and isUnfencing(node)' },
+  /* 80 */ { kind: 'where', file, line: 170, column: 43, text: 'not done' },
+  /* 81 */ { kind: 'where', file, line: 171, column: 32, text: 'node in keys(ordered)' },
+  /* 82 */ { kind: 'assign', file, line: 172, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 83 */ { kind: 'where', file, line: 175, column: 34, text: 'not done' },
+  /* 84 */ { kind: 'where', file, line: 176, column: 31, text: 'node in ordered and isUnfencing(node)' },
+  /* 85 */ { kind: 'assign', file, line: 177, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 86 */ { kind: 'where', file, line: 180, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
+  /* 87 */ { kind: 'assign', file, line: 181, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
+  /* 88 */ { kind: 'where', file, line: 184, column: 43, text: 'Some(ring) == formed' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
@@ -1156,7 +1106,6 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
     { name: 'rotations', shape: { kind: 'map', key: { kind: 'node' }, of: RotationShape }, durable: false },
     { name: 'rebooters', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
     { name: 'undelivered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'fencingProtocol', shape: { kind: 'int' }, durable: false },
     { name: 'ringQuorate', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
     { name: 'proposals', shape: { kind: 'map', key: { kind: 'node' }, of: ProposalShape }, durable: false },
     { name: 'proposed', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } }, durable: false },
@@ -1239,7 +1188,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   ],
   sites,
   rules,
-  configure: (self, given, deployed) => configure(settings, self, given, deployed),
+  configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

@@ -4,7 +4,6 @@ import type { NodeId } from '../../src/core/machine.ts'
 import {
   alter,
   among,
-  emptyMap,
   emptySet,
   first,
   get,
@@ -43,7 +42,6 @@ import { isAccountedFor } from '../cluster/gate/unproven.ts'
 import { isActionEntry, lastAction, showsFailure } from '../cluster/history-entries.ts'
 import { type Cluster, ClusterShape } from '../cluster/messages.ts'
 import { migratable } from '../cluster/migration.ts'
-import { inferredRoleAt } from '../cluster/older-protocols/inferred-roles.ts'
 import {
   type Instance,
   InstanceShape,
@@ -93,14 +91,14 @@ const { int, itemAt, valueAt } = partialOps(file)
 
 /**
  * What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
- * period, and have stopped everything that the configuration bans from them. A ring before `rolesProtocol` has no `roles`.
+ * period, and have stopped everything that the configuration bans from them.
  */
 export type GateView = Rec & {
   readonly cluster: Cluster
   readonly rebooting: SortedSet<NodeId>
   readonly excused: SortedSet<NodeId>
   readonly memory: GateMemory
-  readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> | null
+  readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>
 }
 
 export type Refusal =
@@ -146,10 +144,7 @@ export const GateViewShape: RecordShape = {
     { name: 'memory', shape: GateMemoryShape },
     {
       name: 'roles',
-      shape: {
-        kind: 'option',
-        of: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
-      },
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
     },
   ],
 }
@@ -208,8 +203,6 @@ const WithoutQuorum$ = maker<Refusal>('kind')
 const OppositeMayBeActive$ = maker<Refusal>('kind', 'resource')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 
-export { highestRoleAfter, inferredRoleAt } from '../cluster/older-protocols/inferred-roles.ts'
-
 export function isActivation(job: Job): boolean {
   return among<string>(job.task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
 }
@@ -228,7 +221,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const limits = limitsOf(cib, job.name)
   const role: number = job.task === taskPromote ? promoted : started
-  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '76:42') === 0) {
+  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '69:42') === 0) {
     return NotConfigured$({ kind: 'NotConfigured' })
   }
   if (job.task === taskMigrateTo && (!has(migratable(cib), job.name) || size(limits.tickets) !== 0)) {
@@ -241,10 +234,9 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
     return ActionPending$({ kind: 'ActionPending' })
   }
   const present = highestRoleAt(view, limits, job, here)
-  const rediscovers = view.roles !== null &&
-    job.task === taskStart &&
+  const rediscovers = job.task === taskStart &&
     isUnknown(historyAt(view, job, here)) &&
-    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '91:44'), '91:34'))
+    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '83:44'), '83:34'))
   if (present > role && !rediscovers || present === stopped && job.task !== taskStart) {
     return WrongRole$({ kind: 'WrongRole' })
   }
@@ -267,12 +259,12 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   if (recovering && has(view.memory.newcomers, target) && !held.items.some(s => s.node === target)) {
     return WithoutQuorum$({ kind: 'WithoutQuorum' })
   }
-  if (!limits.isCounted && !(limits.isCountedOnline && view.roles !== null)) {
+  if (!limits.isCounted && !limits.isCountedOnline) {
     return null
   }
   const countsOffline = limits.isCounted && limits.fencing && !recovering
   const nodes = setOf<NodeId>(
-    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '117:65')) || countsOffline).map(
+    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '109:65')) || countsOffline).map(
       ([n, h]) => n
     ),
   )
@@ -280,7 +272,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   if (name2 !== null) {
     return OppositeMayBeActive$({ kind: 'OppositeMayBeActive', resource: name2 })
   } else {}
-  if (valueAt(limits.most, role, '121:6') >= int(size(view.cluster.hosts) * size(numbers), '121:27')) {
+  if (valueAt(limits.most, role, '113:6') >= int(size(view.cluster.hosts) * size(numbers), '113:27')) {
     return null
   }
   const others = without(
@@ -292,8 +284,8 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
     s2 => !others.items.some(t3 => t3.number === s2.number && isMigratingTo(view, job, s2, t3.node)),
   )
   const most: number = recovering
-    ? Math.min(size(held), valueAt(limits.most, role, '125:49'))
-    : valueAt(limits.most, role, '125:73')
+    ? Math.min(size(held), valueAt(limits.most, role, '117:49'))
+    : valueAt(limits.most, role, '117:73')
   return size(rivals) >= most
     ? MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>(rivals.items.map(s3 => s3.node)) })
     : null
@@ -304,15 +296,14 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
  * there, because its probe or its stop has failed.
  */
 export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null {
-  const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '132:50'), '132:27'))
+  const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '124:50'), '124:27'))
   if (!mustProbeFirst(own)) {
     return null
   }
   return first(
     new List<Job>(
       own.histories.items.filter(
-        h => roleIn(recordOf(view.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(), node, instanceOf(h))) >
-          stopped &&
+        h => roleIn(recordOf(view.roles, node, instanceOf(h))) > stopped &&
           h.outcomes.items.some(o => isActionEntry(o) && showsFailure(o))
       ).map(h => jobFor(h, taskStop, 0)),
     ),
@@ -323,7 +314,7 @@ export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null
  * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
  */
 export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
-  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '146:38'), '146:15')
+  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '138:38'), '138:15')
   return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
 }
 
@@ -382,15 +373,13 @@ export function renumberedHolders(
   nodes: SortedSet<NodeId>,
 ): SortedSet<Slot> {
   let found: SortedSet<Slot> = emptySet<Slot>()
-  for (const [n, records] of pairs(
-    keepKeys(view.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(), nodes),
-  )) {
+  for (const [n, records] of pairs(keepKeys(view.roles, nodes))) {
     for (const [i, record] of pairs(records)) {
       if (i.name === name2 &&
         !has(limits.numbers, i.number) &&
         roleIn(record) >= role &&
         (role === promoted || i.number === null || has(limits.numbers, null)) &&
-        !isAccountedFor(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, n, '195:55'), '195:32'), i)) {
+        !isAccountedFor(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, n, '187:55'), '187:32'), i)) {
         found = union(found, setOf<Slot>([Slot$({ node: n, number: i.number })]))
       }
     }
@@ -400,8 +389,8 @@ export function renumberedHolders(
 
 /** The highest role that the job's resource may have in a slot. */
 export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
-  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '205:37'), '205:14')
-  const anyRole: number = valueAt(limits.most, promoted, '206:20') > 0 ? promoted : started
+  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '197:37'), '197:14')
+  const anyRole: number = valueAt(limits.most, promoted, '198:20') > 0 ? promoted : started
   if (isUnaccountedFor(view.cluster.cib, node) && !(has(view.excused, slot.node) && isBannedFrom(limits, node))) {
     return anyRole
   }
@@ -416,15 +405,11 @@ export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Sl
     isOnline(node) &&
     !history.outcomes.items.some(o => o.status === statusPending)
   const least2: number = mayHaveArrived && !isTrusted ? started : stopped
-  const table = view.roles
-  if (table !== null) {
-    const isBeingProbed = history.outcomes.items.some(
-      o2 => isActionEntry(o2) && o2.task === taskMonitor && o2.status === statusPending
-    )
-    const record = recordOf(table, slot.node, alter(instanceIn(job), { number: slot.number }))
-    return isBeingProbed ? anyRole : Math.min(anyRole, Math.max(roleIn(record), least2))
-  } else {}
-  return isTrusted ? stopped : Math.min(anyRole, inferredRoleAt(node, history, limits, least2))
+  const isBeingProbed = history.outcomes.items.some(
+    o2 => isActionEntry(o2) && o2.task === taskMonitor && o2.status === statusPending
+  )
+  const record = recordOf(view.roles, slot.node, alter(instanceIn(job), { number: slot.number }))
+  return isBeingProbed ? anyRole : Math.min(anyRole, Math.max(roleIn(record), least2))
 }
 
 export function isUnknown(history: History): boolean {
@@ -433,7 +418,7 @@ export function isUnknown(history: History): boolean {
 
 export function historyAt(view: GateView, job: Job, slot: Slot): History {
   return historyOf(
-    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '230:50'), '230:27')),
+    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '219:50'), '219:27')),
     alter(job, { number: slot.number }),
   )
 }
@@ -445,7 +430,7 @@ export function entriesAt(view: GateView, job: Job, slot: Slot): List<OpHistoryE
 /** Whether `migrate_to` is in flight or has succeeded in a slot. */
 export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
   const entries = entriesAt(view, job, source)
-  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '236:42'), '236:19').name
+  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '225:42'), '225:19').name
   return pendingMigrationTarget(entries) === name2 ||
     given(
       lastAction(entries),

@@ -78,7 +78,6 @@ import {
   type UnmanageTicket,
   UnmanageTicketShape,
 } from '../cluster/ticket-members.ts'
-import { doubtedLeasesProtocol, protocolVersion, ticketMembersProtocol } from '../cluster/versions.ts'
 import { $hashes } from '../hashes.ts'
 import { type ClockStepped, ClockSteppedShape } from '../totem/clock.ts'
 import { type LookAhead, LookAheadShape, type TakeDeliveries, TakeDeliveriesShape } from '../totem/delivery-queue.ts'
@@ -175,8 +174,6 @@ export interface LeasesState {
   readonly hostedTickets: SortedSet<string>
   /** The same for each node of the ring that has reported any. */
   readonly memberHosts: SortedMap<NodeId, SortedSet<string>>
-  /** The version of the controllers' protocol that the ring uses. */
-  readonly leasesProtocol: number
   readonly armed: SortedSet<Named>
 }
 
@@ -204,7 +201,6 @@ function fresh({ self }: LeasesGiven): LeasesState {
     doubtedLeases: emptySet<string>(),
     hostedTickets: emptySet<string>(),
     memberHosts: emptyMap<NodeId, SortedSet<string>>(),
-    leasesProtocol: protocolVersion,
     armed: emptySet(),
   }
 }
@@ -223,7 +219,6 @@ function copy(state: LeasesState): Open<LeasesState> {
     doubtedLeases: state.doubtedLeases,
     hostedTickets: state.hostedTickets,
     memberHosts: state.memberHosts,
-    leasesProtocol: state.leasesProtocol,
     armed: state.armed,
   }
 }
@@ -232,7 +227,7 @@ function copy(state: LeasesState): Open<LeasesState> {
 function react(name: string): Reaction<LeasesWork> {
   return match<string, Reaction<LeasesWork>>(name)
     .with('start', () => () => {})
-    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
+    .with('ProtocolAgreed', () => x => onProtocolAgreed(x))
     .with('MemberIntroduced', () => (x, { body }) => onMemberIntroduced(x, body as MemberIntroduced))
     .with('memberSilence', () => (x, { body }) => onMemberSilence(x, body as MemberSilence))
     .with('UnmanageTicket', () => (x, { body }) => onUnmanageTicket(x, body as UnmanageTicket))
@@ -258,9 +253,7 @@ function react(name: string): Reaction<LeasesWork> {
 }
 
 /** spec/cluster/ticket-members.mu */
-function onProtocolAgreed(x: LeasesWork, { protocol }: ProtocolAgreed): void {
-  const { state } = x
-  state.leasesProtocol = x.wrote(24, protocol)
+function onProtocolAgreed(x: LeasesWork): void {
   reportMembers(x)
 }
 
@@ -270,78 +263,72 @@ function onMemberIntroduced(x: LeasesWork, { tickets }: MemberIntroduced): void 
   for (const ticket of tickets.items) {
     x.arm(memberSilence(ticket), 7000)
   }
-  if (!x.asked(25, !subset(tickets, state.hostedTickets))) return x.refuse(25) // they are known
-  state.hostedTickets = x.wrote(26, union(state.hostedTickets, tickets))
-  state.managedTickets = x.wrote(27, union(state.managedTickets, tickets))
+  if (!x.asked(24, !subset(tickets, state.hostedTickets))) return x.refuse(24) // they are known
+  state.hostedTickets = x.wrote(25, union(state.hostedTickets, tickets))
+  state.managedTickets = x.wrote(26, union(state.managedTickets, tickets))
   reportMembers(x)
 }
 
 /** spec/cluster/ticket-members.mu */
 function onMemberSilence(x: LeasesWork, { ticket }: MemberSilence): void {
   const { state } = x
-  state.hostedTickets = x.wrote(28, without(state.hostedTickets, setOf<string>([ticket])))
+  state.hostedTickets = x.wrote(27, without(state.hostedTickets, setOf<string>([ticket])))
   reportMembers(x)
 }
 
 /** spec/cluster/ticket-members.mu */
 function onUnmanageTicket(x: LeasesWork, { ticket }: UnmanageTicket): void {
-  if (x.asked(29, !mutesMembers(x))) {
-    x.emit(Announce$({ kind: 'Announce', word: TicketUnmanaged$({ kind: 'TicketUnmanaged', ticket }) }))
-  }
+  x.emit(Announce$({ kind: 'Announce', word: TicketUnmanaged$({ kind: 'TicketUnmanaged', ticket }) }))
 }
 
 /** spec/cluster/ticket-members.mu */
 function onCallMember(x: LeasesWork, { id, host, request }: CallMember): void {
   const { state } = x
-  if (x.asked(30, !mutesMembers(x))) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: MemberCall$({ kind: 'MemberCall', ring: state.position.ring, id, host, request }),
-    }))
-  }
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: MemberCall$({ kind: 'MemberCall', ring: state.position.ring, id, host, request }),
+  }))
 }
 
 /** spec/cluster/ticket-members.mu */
 function onAnswerCall(x: LeasesWork, { id, caller, answer }: AnswerCall): void {
   const { state } = x
-  if (x.asked(31, !mutesMembers(x))) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: MemberReply$({ kind: 'MemberReply', ring: state.position.ring, id, caller, answer }),
-    }))
-  }
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: MemberReply$({ kind: 'MemberReply', ring: state.position.ring, id, caller, answer }),
+  }))
 }
 
 function onRegular(x: LeasesWork, { ring }: Regular): void {
   const { state } = x
-  state.position = x.wrote(32, SequenceNumber$({ ring, index: 0 }))
-  state.memberHosts = x.wrote(33, emptyMap<NodeId, SortedSet<string>>())
+  state.position = x.wrote(28, SequenceNumber$({ ring, index: 0 }))
+  state.memberHosts = x.wrote(29, emptyMap<NodeId, SortedSet<string>>())
 }
 
 function onTakeDeliveries(x: LeasesWork, { waited }: TakeDeliveries): void {
   const { state } = x
-  state.lag = x.wrote(34, waited)
+  state.lag = x.wrote(30, waited)
 }
 
 /** A lease that this node times ends with `LeaseExpired`. A grant without a lease ends only with a message. */
 function onWatchGrants(x: LeasesWork): void {
   const { state } = x
-  if (x.asked(35, !subset(keysOf(state.grants), keysOf(state.held)))) {
+  if (x.asked(31, !subset(keysOf(state.grants), keysOf(state.held)))) {
     x.emit(GrantInDoubt$({ kind: 'GrantInDoubt' }))
-  } else if (x.asked(36, state.grants.values.some(g => !g.leased))) {
+  } else if (x.asked(32, state.grants.values.some(g => !g.leased))) {
     x.emit(LookAhead$({ kind: 'LookAhead' }))
   }
 }
 
 function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
   const { state } = x
-  if (!x.asked(37, msg.kind === 'Asked')) return x.refuse(37) // it is no revocation
+  if (!x.asked(33, msg.kind === 'Asked')) return x.refuse(33) // it is no revocation
   if (msg.kind === 'Asked') {
     const { order } = msg
-    if (!x.asked(38, order.kind === 'SetTicket')) return x.refuse(38) // it is no revocation
+    if (!x.asked(34, order.kind === 'SetTicket')) return x.refuse(34) // it is no revocation
     if (order.kind === 'SetTicket') {
       const { ticket, granted } = order
-      if (x.asked(39, !granted && has(keysOf(state.grants), ticket))) {
+      if (x.asked(35, !granted && has(keysOf(state.grants), ticket))) {
         x.emit(GrantInDoubt$({ kind: 'GrantInDoubt' }))
       }
     } else {}
@@ -350,19 +337,19 @@ function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
 
 function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
   const { state } = x
-  if (!x.asked(40, !established)) return x.refuse(40) // the state belongs to this cluster
-  state.revoked = x.wrote(41, emptyMap<string, SequenceNumber>())
-  state.managedTickets = x.wrote(42, state.hostedTickets)
+  if (!x.asked(36, !established)) return x.refuse(36) // the state belongs to this cluster
+  state.revoked = x.wrote(37, emptyMap<string, SequenceNumber>())
+  state.managedTickets = x.wrote(38, state.hostedTickets)
 }
 
 /** `TicketReport` is sent before the controller's report, so the tickets are known before the first transition. */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
-  state.grants = x.wrote(43, emptyMap<string, Grant>())
-  state.revocations = x.wrote(44, emptyMap<string, SequenceNumber>())
-  state.doubtedLeases = x.wrote(45, emptySet<string>())
+  state.grants = x.wrote(39, emptyMap<string, Grant>())
+  state.revocations = x.wrote(40, emptyMap<string, SequenceNumber>())
+  state.doubtedLeases = x.wrote(41, emptySet<string>())
   publish(x)
-  if (x.asked(46, size(state.held) !== 0 || size(state.revoked) !== 0)) {
+  if (x.asked(42, size(state.held) !== 0 || size(state.revoked) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: TicketReport$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
@@ -373,7 +360,7 @@ function onSynchronized(x: LeasesWork): void {
 
 function onClockStepped(x: LeasesWork): void {
   const { state } = x
-  state.unrenewed = x.wrote(47, setOf<string>(pairs(state.held).filter(([t, g]) => g.leased).map(([t, g]) => t)))
+  state.unrenewed = x.wrote(43, setOf<string>(pairs(state.held).filter(([t, g]) => g.leased).map(([t, g]) => t)))
   reportDoubts(x)
 }
 
@@ -382,22 +369,22 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
   matched: {
     if (msg.kind === 'Holds') {
       const { ring, grants: theirs, revoked: theirRevocations } = msg
-      if (x.asked(48, same(ring, state.position.ring))) {
+      if (x.asked(44, same(ring, state.position.ring))) {
         mergeOfLeases(x, theirs, theirRevocations)
         break matched
       }
     }
     if (msg.kind === 'Expired') {
       const { ring: ring2, ticket, place } = msg
-      if (x.asked(49, same(ring2, state.position.ring))) {
+      if (x.asked(45, same(ring2, state.position.ring))) {
         mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, SequenceNumber>([[ticket, place]]))
         break matched
       }
     }
     if (msg.kind === 'LeasesDoubted') {
       const { ring: ring3, tickets } = msg
-      if (x.asked(50, same(ring3, state.position.ring))) {
-        state.doubtedLeases = x.wrote(51, union(state.doubtedLeases, tickets))
+      if (x.asked(46, same(ring3, state.position.ring))) {
+        state.doubtedLeases = x.wrote(47, union(state.doubtedLeases, tickets))
         mergeOfLeases(x, emptyMap<string, Grant>(), emptyMap<string, SequenceNumber>())
         break matched
       }
@@ -410,10 +397,10 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
 }
 
 function onSubmitRequest(x: LeasesWork, { order }: SubmitRequest): void {
-  if (!x.asked(52, order.kind === 'LeaseTicket')) return x.refuse(52) // the request is not for a lease
+  if (!x.asked(48, order.kind === 'LeaseTicket')) return x.refuse(48) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '141:5'))
+    x.arm(expires(ticket), delay(validFor, '139:5'))
   } else {}
 }
 
@@ -423,17 +410,17 @@ function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): vo
     if (order.kind === 'LeaseTicket') {
       const { ticket, validFor, standby } = order
       grant(x, ticket, standby, true)
-      if (x.asked(53, from2 !== self)) {
-        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '148:59')), '148:27'))
+      if (x.asked(49, from2 !== self)) {
+        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '146:59')), '146:27'))
       }
-      if (x.asked(54, !has(state.armed, expires(ticket)))) {
+      if (x.asked(50, !has(state.armed, expires(ticket)))) {
         expire(x, ticket)
       }
       break matched
     }
     if (order.kind === 'SetTicket') {
       const { ticket: ticket2, granted, standby: standby2 } = order
-      if (x.asked(55, granted)) {
+      if (x.asked(51, granted)) {
         grant(x, ticket2, standby2, false)
       } else {
         revoke(x, ticket2)
@@ -442,7 +429,7 @@ function onApplyRequest(x: LeasesWork, { order, from: from2 }: ApplyRequest): vo
     }
     if (order.kind === 'SetTicketStandby') {
       const { ticket: ticket3, on } = order
-      if (x.asked(56, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '156:67').leased)) {
+      if (x.asked(52, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '154:67').leased)) {
         x.emit(ApplyRequest$({
           kind: 'Obey',
           order: SetTicket$({ kind: 'SetTicket', ticket: ticket3, granted: true, standby: on }),
@@ -465,8 +452,7 @@ function onExpires(x: LeasesWork, { ticket }: Expires): void {
 /** spec/cluster/ticket-members.mu */
 function reportMembers(x: LeasesWork): void {
   const { state } = x
-  // there is nothing to report, or a node would not understand it
-  if (!x.asked(0, !mutesMembers(x) && size(state.managedTickets) !== 0)) return
+  if (!x.asked(0, size(state.managedTickets) !== 0)) return // there is nothing to report
   x.emit(Announce$({
     kind: 'Announce',
     word: TicketMembers$({
@@ -527,8 +513,7 @@ function receiveOfMembers(x: LeasesWork, msg: ControllerMessage, from2: NodeId):
 
 function reportDoubts(x: LeasesWork): void {
   const { state } = x
-  // there is no doubt, or a node would not understand it
-  if (!x.asked(9, size(state.unrenewed) !== 0 && state.leasesProtocol >= doubtedLeasesProtocol)) return
+  if (!x.asked(9, size(state.unrenewed) !== 0)) return // there is no doubt
   x.emit(Announce$({
     kind: 'Announce',
     word: LeasesDoubted$({ kind: 'LeasesDoubted', ring: state.position.ring, tickets: state.unrenewed }),
@@ -548,7 +533,7 @@ function mergeOfLeases(
       state.revocations,
       keepPairs(
         theirRevocations,
-        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '117:92'), p),
+        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '115:92'), p),
       ),
     ),
   )
@@ -560,7 +545,7 @@ function mergeOfLeases(
         state.grants,
         keepPairs(
           theirs,
-          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '119:82').place, g.place),
+          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '117:82').place, g.place),
         ),
       ),
     ),
@@ -571,7 +556,7 @@ function mergeOfLeases(
       x,
       keepPairs(
         state.held,
-        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '122:96').place),
+        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '120:96').place),
       ),
     ),
   )
@@ -593,7 +578,7 @@ function publish(x: LeasesWork): void {
 
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(16, alter(state.position, { index: int(state.position.index + 1, '165:23') }))
+  state.position = x.wrote(16, alter(state.position, { index: int(state.position.index + 1, '163:23') }))
   state.held = x.wrote(17, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   state.unrenewed = x.wrote(18, without(state.unrenewed, setOf<string>([ticket])))
   state.doubtedLeases = x.wrote(19, without(state.doubtedLeases, setOf<string>([ticket])))
@@ -606,7 +591,7 @@ function revoke(x: LeasesWork, ticket: string): void {
     20,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '174:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '172:65').ring, state.position.ring),
   )) {
     state.revoked = x.wrote(21, put(state.revoked, ticket, state.position))
   }
@@ -616,7 +601,7 @@ function revoke(x: LeasesWork, ticket: string): void {
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
-  if (!x.asked(22, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '182:35').leased)) return
+  if (!x.asked(22, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '180:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -624,18 +609,10 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '184:76').place,
+      place: valueAt(state.held, ticket, '182:76').place,
     }),
   }))
   state.held = x.wrote(23, dropKeys(state.held, setOf<string>([ticket])))
-}
-
-/**
- * Whether the ring has a node that would not understand the messages of this part.
- * (spec/cluster/ticket-members.mu)
- */
-function mutesMembers({ state }: LeasesReading): boolean {
-  return state.leasesProtocol < ticketMembersProtocol
 }
 
 /** spec/cluster/ticket-members.mu */
@@ -647,7 +624,7 @@ function isHosted({ state }: LeasesReading, ticket: string): boolean {
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
-    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '130:74'), g.place),
+    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '128:74'), g.place),
   )
 }
 
@@ -658,63 +635,59 @@ const settings: Settings<LeasesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 47, column: 10, text: 'not mutesMembers() and managedTickets != {}', reason: 'there is nothing to report, or a node would not understand it' },
-  /* 1 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 76, column: 50, text: 'ring == position.ring' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 77, column: 9, text: 'memberHosts := if hosted == {} then memberHosts - { from } else memberHosts + { from: hosted }', field: 'memberHosts' },
-  /* 3 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 78, column: 12, text: 'not managed subset managedTickets' },
-  /* 4 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 78, column: 48, text: 'managedTickets := managedTickets + managed', field: 'managedTickets' },
-  /* 5 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 80, column: 37, text: 'not isHosted(ticket)' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 80, column: 61, text: 'managedTickets := managedTickets - { ticket }', field: 'managedTickets' },
-  /* 7 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 81, column: 49, text: 'ring == position.ring and host == self' },
-  /* 8 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 86, column: 51, text: 'ring == position.ring and caller == self' },
-  /* 9 */ { kind: 'when', file, line: 96, column: 10, text: 'unrenewed != {} and leasesProtocol >= doubtedLeasesProtocol', reason: 'there is no doubt, or a node would not understand it' },
-  /* 10 */ { kind: 'assign', file, line: 115, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
-  /* 11 */ { kind: 'assign', file, line: 118, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
-  /* 12 */ { kind: 'assign', file, line: 122, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
-  /* 13 */ { kind: 'assign', file, line: 123, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 14 */ { kind: 'assign', file, line: 124, column: 5, text: 'unrenewed := unrenewed & keys(held)', field: 'unrenewed' },
-  /* 15 */ { kind: 'assign', file, line: 125, column: 5, text: 'doubtedLeases := doubtedLeases & keys(grants)', field: 'doubtedLeases' },
-  /* 16 */ { kind: 'assign', file, line: 165, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 17 */ { kind: 'assign', file, line: 166, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 18 */ { kind: 'assign', file, line: 167, column: 5, text: 'unrenewed := unrenewed - { ticket }', field: 'unrenewed' },
-  /* 19 */ { kind: 'assign', file, line: 168, column: 5, text: 'doubtedLeases := doubtedLeases - { ticket }', field: 'doubtedLeases' },
-  /* 20 */ { kind: 'if', file, line: 174, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 21 */ { kind: 'assign', file, line: 175, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 22 */ { kind: 'when', file, line: 182, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
-  /* 23 */ { kind: 'assign', file, line: 185, column: 5, text: 'held := held - { ticket }', field: 'held' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 42, column: 5, text: 'leasesProtocol := protocol', field: 'leasesProtocol' },
-  /* 25 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 54, column: 10, text: 'not tickets subset hostedTickets', reason: 'they are known' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 55, column: 5, text: 'hostedTickets := hostedTickets + tickets', field: 'hostedTickets' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 56, column: 5, text: 'managedTickets := managedTickets + tickets', field: 'managedTickets' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 60, column: 5, text: 'hostedTickets := hostedTickets - { ticket }', field: 'hostedTickets' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 65, column: 8, text: 'not mutesMembers()' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 68, column: 8, text: 'not mutesMembers()' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 71, column: 8, text: 'not mutesMembers()' },
-  /* 32 */ { kind: 'assign', file, line: 54, column: 5, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
-  /* 33 */ { kind: 'assign', file, line: 55, column: 5, text: 'memberHosts := {}', field: 'memberHosts' },
-  /* 34 */ { kind: 'assign', file, line: 58, column: 31, text: 'lag := waited', field: 'lag' },
-  /* 35 */ { kind: 'if', file, line: 62, column: 8, text: 'not keys(grants) subset keys(held)' },
-  /* 36 */ { kind: 'if', file, line: 64, column: 15, text: 'exists _, g in grants: not g.leased' },
-  /* 37 */ { kind: 'when', file, line: 69, column: 10, text: 'msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
-  /* 38 */ { kind: 'when', file, line: 69, column: 51, text: 'order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
-  /* 39 */ { kind: 'if', file, line: 70, column: 8, text: 'not granted and ticket in keys(grants)' },
-  /* 40 */ { kind: 'when', file, line: 74, column: 10, text: 'not established', reason: 'the state belongs to this cluster' },
-  /* 41 */ { kind: 'assign', file, line: 75, column: 5, text: 'revoked := {}', field: 'revoked' },
-  /* 42 */ { kind: 'assign', file, line: 76, column: 5, text: 'managedTickets := hostedTickets', field: 'managedTickets' },
-  /* 43 */ { kind: 'assign', file, line: 81, column: 5, text: 'grants := {}', field: 'grants' },
-  /* 44 */ { kind: 'assign', file, line: 82, column: 5, text: 'revocations := {}', field: 'revocations' },
-  /* 45 */ { kind: 'assign', file, line: 83, column: 5, text: 'doubtedLeases := {}', field: 'doubtedLeases' },
-  /* 46 */ { kind: 'if', file, line: 85, column: 8, text: 'held != {} or revoked != {}' },
-  /* 47 */ { kind: 'assign', file, line: 92, column: 5, text: 'unrenewed := { t for t, g in held where g.leased }', field: 'unrenewed' },
-  /* 48 */ { kind: 'where', file, line: 103, column: 58, text: 'ring == position.ring' },
-  /* 49 */ { kind: 'where', file, line: 104, column: 42, text: 'ring == position.ring' },
-  /* 50 */ { kind: 'where', file, line: 105, column: 42, text: 'ring == position.ring' },
-  /* 51 */ { kind: 'assign', file, line: 106, column: 9, text: 'doubtedLeases := doubtedLeases + tickets', field: 'doubtedLeases' },
-  /* 52 */ { kind: 'when', file, line: 140, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
-  /* 53 */ { kind: 'if', file, line: 148, column: 12, text: 'from != self' },
-  /* 54 */ { kind: 'if', file, line: 149, column: 12, text: 'not armed(expires(ticket))' },
-  /* 55 */ { kind: 'if', file, line: 151, column: 49, text: 'granted' },
-  /* 56 */ { kind: 'where', file, line: 156, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
+  /* 0 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 39, column: 10, text: 'managedTickets != {}', reason: 'there is nothing to report' },
+  /* 1 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 65, column: 50, text: 'ring == position.ring' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 66, column: 9, text: 'memberHosts := if hosted == {} then memberHosts - { from } else memberHosts + { from: hosted }', field: 'memberHosts' },
+  /* 3 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 67, column: 12, text: 'not managed subset managedTickets' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 67, column: 48, text: 'managedTickets := managedTickets + managed', field: 'managedTickets' },
+  /* 5 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 69, column: 37, text: 'not isHosted(ticket)' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 69, column: 61, text: 'managedTickets := managedTickets - { ticket }', field: 'managedTickets' },
+  /* 7 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 70, column: 49, text: 'ring == position.ring and host == self' },
+  /* 8 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 75, column: 51, text: 'ring == position.ring and caller == self' },
+  /* 9 */ { kind: 'when', file, line: 95, column: 10, text: 'unrenewed != {}', reason: 'there is no doubt' },
+  /* 10 */ { kind: 'assign', file, line: 113, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
+  /* 11 */ { kind: 'assign', file, line: 116, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
+  /* 12 */ { kind: 'assign', file, line: 120, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
+  /* 13 */ { kind: 'assign', file, line: 121, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 14 */ { kind: 'assign', file, line: 122, column: 5, text: 'unrenewed := unrenewed & keys(held)', field: 'unrenewed' },
+  /* 15 */ { kind: 'assign', file, line: 123, column: 5, text: 'doubtedLeases := doubtedLeases & keys(grants)', field: 'doubtedLeases' },
+  /* 16 */ { kind: 'assign', file, line: 163, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 17 */ { kind: 'assign', file, line: 164, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 18 */ { kind: 'assign', file, line: 165, column: 5, text: 'unrenewed := unrenewed - { ticket }', field: 'unrenewed' },
+  /* 19 */ { kind: 'assign', file, line: 166, column: 5, text: 'doubtedLeases := doubtedLeases - { ticket }', field: 'doubtedLeases' },
+  /* 20 */ { kind: 'if', file, line: 172, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 21 */ { kind: 'assign', file, line: 173, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 22 */ { kind: 'when', file, line: 180, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
+  /* 23 */ { kind: 'assign', file, line: 183, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 24 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 45, column: 10, text: 'not tickets subset hostedTickets', reason: 'they are known' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 46, column: 5, text: 'hostedTickets := hostedTickets + tickets', field: 'hostedTickets' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 47, column: 5, text: 'managedTickets := managedTickets + tickets', field: 'managedTickets' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 51, column: 5, text: 'hostedTickets := hostedTickets - { ticket }', field: 'hostedTickets' },
+  /* 28 */ { kind: 'assign', file, line: 53, column: 5, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
+  /* 29 */ { kind: 'assign', file, line: 54, column: 5, text: 'memberHosts := {}', field: 'memberHosts' },
+  /* 30 */ { kind: 'assign', file, line: 57, column: 31, text: 'lag := waited', field: 'lag' },
+  /* 31 */ { kind: 'if', file, line: 61, column: 8, text: 'not keys(grants) subset keys(held)' },
+  /* 32 */ { kind: 'if', file, line: 63, column: 15, text: 'exists _, g in grants: not g.leased' },
+  /* 33 */ { kind: 'when', file, line: 68, column: 10, text: 'msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
+  /* 34 */ { kind: 'when', file, line: 68, column: 51, text: 'order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
+  /* 35 */ { kind: 'if', file, line: 69, column: 8, text: 'not granted and ticket in keys(grants)' },
+  /* 36 */ { kind: 'when', file, line: 73, column: 10, text: 'not established', reason: 'the state belongs to this cluster' },
+  /* 37 */ { kind: 'assign', file, line: 74, column: 5, text: 'revoked := {}', field: 'revoked' },
+  /* 38 */ { kind: 'assign', file, line: 75, column: 5, text: 'managedTickets := hostedTickets', field: 'managedTickets' },
+  /* 39 */ { kind: 'assign', file, line: 80, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 40 */ { kind: 'assign', file, line: 81, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 41 */ { kind: 'assign', file, line: 82, column: 5, text: 'doubtedLeases := {}', field: 'doubtedLeases' },
+  /* 42 */ { kind: 'if', file, line: 84, column: 8, text: 'held != {} or revoked != {}' },
+  /* 43 */ { kind: 'assign', file, line: 91, column: 5, text: 'unrenewed := { t for t, g in held where g.leased }', field: 'unrenewed' },
+  /* 44 */ { kind: 'where', file, line: 101, column: 58, text: 'ring == position.ring' },
+  /* 45 */ { kind: 'where', file, line: 102, column: 42, text: 'ring == position.ring' },
+  /* 46 */ { kind: 'where', file, line: 103, column: 42, text: 'ring == position.ring' },
+  /* 47 */ { kind: 'assign', file, line: 104, column: 9, text: 'doubtedLeases := doubtedLeases + tickets', field: 'doubtedLeases' },
+  /* 48 */ { kind: 'when', file, line: 138, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
+  /* 49 */ { kind: 'if', file, line: 146, column: 12, text: 'from != self' },
+  /* 50 */ { kind: 'if', file, line: 147, column: 12, text: 'not armed(expires(ticket))' },
+  /* 51 */ { kind: 'if', file, line: 149, column: 49, text: 'granted' },
+  /* 52 */ { kind: 'where', file, line: 154, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
@@ -734,7 +707,6 @@ const rules: Rules<LeasesConfig, LeasesState> = {
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'text' } } },
       durable: false,
     },
-    { name: 'leasesProtocol', shape: { kind: 'int' }, durable: false },
   ],
   fresh,
   react,

@@ -87,7 +87,7 @@ export type Replica = Rec & { readonly place: SequenceNumber; readonly cluster: 
  * The configuration as it is stored and replicated, without status.
  *
  * - `lineage`: its revision, followed by the ancestors of that revision (see `cluster/revisions`).
- * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
+ * - `standby`: standby settings that override the CIB until the next edit. Only a CIB that an early release has stored has any.
  * - `defined`: for each resource, the revision at which its parameters last changed.
  * - `imported`: the revision that was taken over from a release that stored no lineage.
  * - `edits`: the receipts and history of edits (see `cluster/edits`).
@@ -178,8 +178,6 @@ export type RoleConfirmation = Rec & {
 
 /** A request to the cluster, from an operator or from the daemon itself. */
 export type ClusterRequest =
-  | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
-  | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
   | Rec & { readonly kind: 'Revise'; readonly edit: Edit }
   | Rec & { readonly kind: 'SetTicket'; readonly ticket: string; readonly granted: boolean; readonly standby: boolean }
   | Rec & { readonly kind: 'SetTicketStandby'; readonly ticket: string; readonly on: boolean }
@@ -232,15 +230,6 @@ export type ControllerMessage =
   | Rec & { readonly kind: 'CommitOffer'; readonly ring: Ring; readonly commit: CommitState }
   | Rec & { readonly kind: 'RevisionStored'; readonly ring: Ring; readonly revision: Revision }
   | Rec & { readonly kind: 'NotStored'; readonly ring: Ring; readonly asker: NodeId; readonly id: number }
-  | Rec & { readonly kind: 'DiskReport'; readonly ring: Ring; readonly full: boolean }
-  | Rec & { readonly kind: 'SpaceWanted'; readonly ring: Ring; readonly id: number; readonly bytes: number }
-  | Rec & {
-    readonly kind: 'SpaceReport'
-    readonly ring: Ring
-    readonly asker: NodeId
-    readonly id: number
-    readonly enough: boolean
-  }
   | Rec & { readonly kind: 'Lists'; readonly snapshot: Snapshot }
   | Rec & {
     readonly kind: 'Holds'
@@ -285,8 +274,6 @@ export type ControllerMessage =
   | Rec & { readonly kind: 'Noted'; readonly ring: Ring }
   | Rec & { readonly kind: 'GoesOn'; readonly ring: Ring }
   | Rec & { readonly kind: 'GivesUp'; readonly ring: Ring; readonly satellites: SortedSet<NodeId> }
-  | Rec & { readonly kind: 'Brings'; readonly ring: Ring; readonly report: MemberStatus }
-  | Rec & { readonly kind: 'InDoubt'; readonly ring: Ring; readonly resources: SortedSet<string> }
   | Rec & { readonly kind: 'HasQuorum'; readonly now: boolean }
   | Rec & { readonly kind: 'Ran'; readonly job: Job; readonly ending: AgentResult }
   | Rec & {
@@ -312,15 +299,11 @@ export type ControllerMessage =
   | Rec & { readonly kind: 'SwitchOnsInFlight'; readonly ring: Ring; readonly calls: SortedSet<SwitchOn> }
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
-  | Rec & { readonly kind: 'CarriedOver'; readonly ring: Ring; readonly carryover: Carryover }
   | Rec & { readonly kind: 'TimeReached'; readonly ring: Ring; readonly reading: LocalTime }
   | Rec & { readonly kind: 'PromotionDue' }
   | Rec & { readonly kind: 'PlanDigest'; readonly ring: Ring; readonly digest: string }
-  | Rec & { readonly kind: 'NeverQuorate'; readonly ring: Ring }
   | Rec & { readonly kind: 'Proposal'; readonly node: NodeId; readonly job: Job }
-  | Rec & { readonly kind: 'RolesKnown'; readonly ring: Ring; readonly report: RoleReport }
   | Rec & { readonly kind: 'CanPlan'; readonly ring: Ring; readonly able: boolean }
-  | Rec & { readonly kind: 'DeletionsKnown'; readonly ring: Ring; readonly deletions: SortedSet<Deletion> }
   | Rec & {
     readonly kind: 'TicketMembers'
     readonly ring: Ring
@@ -352,9 +335,6 @@ export type ControllerMessage =
     readonly knowledge: Knowledge
   }
   | Rec & { readonly kind: 'LeasesDoubted'; readonly ring: Ring; readonly tickets: SortedSet<string> }
-
-/** A member's report in any protocol. */
-export type RingReport = Rec & { readonly ring: Ring; readonly report: MemberStatus }
 
 /** Multicasts a message to all members, including this one. */
 export type Announce = Rec & { readonly kind: 'Announce'; /** msg */ readonly word: ControllerMessage }
@@ -448,8 +428,8 @@ export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Clus
 /** From replication, at startup: the stored CIB. */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** From replication, before `Synchronized`: the new ring uses this version of the protocol. */
-export type ProtocolAgreed = Rec & { readonly kind: 'ProtocolAgreed'; readonly protocol: number }
+/** From replication, before `Synchronized`: the members of the new ring can work together. */
+export type ProtocolAgreed = Rec & { readonly kind: 'ProtocolAgreed' }
 
 /**
  * From replication, before `Synchronized`: the stored state was of another cluster. If this daemon was `established` in that one, what
@@ -568,9 +548,7 @@ export type CommandSatellite = Rec & { readonly kind: 'Directed'; readonly node:
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
-/**
- * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- */
+/** From `cluster/remote-nodes`, like the rest below: every member of the ring has sent `OverdueSatellites`. */
 export type SatellitesSupported = Rec & { readonly kind: 'AllKnowSatellites' }
 
 /** A satellite has reported its whole state. */
@@ -730,17 +708,6 @@ export const ClusterRequestShape: EnumShape = {
   name: 'Order',
   source: 'ClusterRequest',
   cases: [
-    {
-      name: 'Configure',
-      fields: [
-        { name: 'cluster', shape: ClusterShape },
-        { name: 'changed', shape: { kind: 'set', of: { kind: 'text' } } },
-      ],
-    },
-    {
-      name: 'SetStandby',
-      fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'on', shape: { kind: 'bool' } }],
-    },
     { name: 'Revise', fields: [{ name: 'edit', shape: EditShape }] },
     {
       name: 'SetTicket',
@@ -856,24 +823,6 @@ export const ControllerMessageShape: EnumShape = {
         { name: 'id', shape: { kind: 'int' } },
       ],
     },
-    { name: 'DiskReport', fields: [{ name: 'ring', shape: RingShape }, { name: 'full', shape: { kind: 'bool' } }] },
-    {
-      name: 'SpaceWanted',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'id', shape: { kind: 'int' } },
-        { name: 'bytes', shape: { kind: 'int' } },
-      ],
-    },
-    {
-      name: 'SpaceReport',
-      fields: [
-        { name: 'ring', shape: RingShape },
-        { name: 'asker', shape: { kind: 'node' } },
-        { name: 'id', shape: { kind: 'int' } },
-        { name: 'enough', shape: { kind: 'bool' } },
-      ],
-    },
     { name: 'Lists', source: 'NodelistReport', fields: [{ name: 'snapshot', shape: SnapshotShape }] },
     {
       name: 'Holds',
@@ -971,15 +920,6 @@ export const ControllerMessageShape: EnumShape = {
         { name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } },
       ],
     },
-    {
-      name: 'Brings',
-      source: 'StateReport',
-      fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: MemberStatusShape }],
-    },
-    {
-      name: 'InDoubt',
-      fields: [{ name: 'ring', shape: RingShape }, { name: 'resources', shape: { kind: 'set', of: { kind: 'text' } } }],
-    },
     { name: 'HasQuorum', fields: [{ name: 'now', shape: { kind: 'bool' } }] },
     {
       name: 'Ran',
@@ -1025,18 +965,11 @@ export const ControllerMessageShape: EnumShape = {
     },
     { name: 'Ticks', source: 'ClockTick', fields: [{ name: 'now', shape: { kind: 'int' } }] },
     { name: 'Enough', source: 'StartupTimeout', fields: [] },
-    { name: 'CarriedOver', fields: [{ name: 'ring', shape: RingShape }, { name: 'carryover', shape: CarryoverShape }] },
     { name: 'TimeReached', fields: [{ name: 'ring', shape: RingShape }, { name: 'reading', shape: LocalTimeShape }] },
     { name: 'PromotionDue', source: 'PauseOver', fields: [] },
     { name: 'PlanDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
-    { name: 'NeverQuorate', fields: [{ name: 'ring', shape: RingShape }] },
     { name: 'Proposal', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'job', shape: JobShape }] },
-    { name: 'RolesKnown', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: RoleReportShape }] },
     { name: 'CanPlan', fields: [{ name: 'ring', shape: RingShape }, { name: 'able', shape: { kind: 'bool' } }] },
-    {
-      name: 'DeletionsKnown',
-      fields: [{ name: 'ring', shape: RingShape }, { name: 'deletions', shape: { kind: 'set', of: DeletionShape } }],
-    },
     {
       name: 'TicketMembers',
       fields: [
@@ -1090,13 +1023,6 @@ export const ControllerMessageShape: EnumShape = {
       fields: [{ name: 'ring', shape: RingShape }, { name: 'tickets', shape: { kind: 'set', of: { kind: 'text' } } }],
     },
   ],
-}
-
-export const RingReportShape: RecordShape = {
-  kind: 'record',
-  name: 'RingReport',
-  tag: false,
-  fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: MemberStatusShape }],
 }
 
 export const AnnounceShape: RecordShape = {
@@ -1253,12 +1179,7 @@ export const LoadedShape: RecordShape = {
   fields: [{ name: 'cluster', shape: ClusterShape }],
 }
 
-export const ProtocolAgreedShape: RecordShape = {
-  kind: 'record',
-  name: 'ProtocolAgreed',
-  tag: true,
-  fields: [{ name: 'protocol', shape: { kind: 'int' } }],
-}
+export const ProtocolAgreedShape: RecordShape = { kind: 'record', name: 'ProtocolAgreed', tag: true, fields: [] }
 
 export const StateSetAsideShape: RecordShape = {
   kind: 'record',
@@ -1481,7 +1402,6 @@ export const ProceedShape: RecordShape = {
 const Carryover$ = maker<Carryover>('time', 'locks')
 const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
 const Knowledge$ = maker<Knowledge>('doubted', 'carryover', 'roles', 'deletions', 'neverQuorate', 'canPlan', 'stateAge')
-const RingReport$ = maker<RingReport>('ring', 'report')
 const NodeMapping$ = maker<NodeMapping>('nodes', 'hosts')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
@@ -1518,21 +1438,9 @@ export function isPerishable(order: ClusterRequest): boolean {
     order.kind === 'FenceAtOnce'
 }
 
-export function reportIn(msg: ControllerMessage): RingReport | null {
-  if (msg.kind === 'StatusReport') {
-    const { ring, report } = msg
-    return RingReport$({ ring, report })
-  }
-  if (msg.kind === 'Brings') {
-    const { ring: ring2, report: report2 } = msg
-    return RingReport$({ ring: ring2, report: report2 })
-  }
-  return null
-}
-
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '443:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '411:96'))).map(([n, h]) => n),
   )
 }
 
@@ -1572,8 +1480,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '463:44'), valueAt(written, n, '463:64')),
-          '463:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '431:44'), valueAt(written, n, '431:64')),
+          '431:5',
         ),
       }),
     })

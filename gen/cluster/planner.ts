@@ -93,23 +93,10 @@ import {
   withoutStartupFencing,
   withoutWaitingStarts,
 } from '../cluster/ticket-loss.ts'
-import {
-  correctedPlansProtocol,
-  deadManProtocol,
-  deviceMoveProtocol,
-  gateProtocol,
-  openProbesProtocol,
-  protocolVersion,
-  rivalsProtocol,
-  rolesProtocol,
-  successorsProtocol,
-  unfencingProtocol,
-} from '../cluster/versions.ts'
 import type { Cib } from '../policy/cib.ts'
 import { taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart } from '../policy/ocf.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
 import type { SchedulerState } from '../policy/state.ts'
-import type { NameValueSet, Rule, Value } from '../policy/values.ts'
 
 /**
  * Decides what a cluster does next. `planTransition` takes the replica and what is in flight, and returns the steps of a transition,
@@ -132,7 +119,6 @@ const { itemAt, replaceAt } = partialOps(file)
  */
 export type PlanInput = Rec & {
   readonly cluster: Cluster
-  readonly protocol: number
   readonly earlier: SortedMap<number, Step>
   readonly urgent: boolean
   readonly startingUp: boolean
@@ -176,7 +162,6 @@ export const PlanInputShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'cluster', shape: ClusterShape },
-    { name: 'protocol', shape: { kind: 'int' } },
     { name: 'earlier', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape } },
     { name: 'urgent', shape: { kind: 'bool' } },
     { name: 'startingUp', shape: { kind: 'bool' } },
@@ -224,7 +209,6 @@ export const TransitionPlanShape: RecordShape = {
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
 const PlanInput$ = maker<PlanInput>(
   'cluster',
-  'protocol',
   'earlier',
   'urgent',
   'startingUp',
@@ -255,14 +239,11 @@ const TransitionPlan$ = maker<TransitionPlan>(
 )
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const PseudoAction$ = maker<StepCommand>('kind')
-const Known$ = maker<Rule>('kind', 'holds')
-const NameValueSet$ = maker<NameValueSet>('rule', 'values')
 
 /** The input for a cluster in which nothing is in flight or in doubt. */
 export function idleInput(cib: Cib): PlanInput {
   return PlanInput$({
     cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
-    protocol: protocolVersion,
     earlier: emptyMap<number, Step>(),
     urgent: false,
     startingUp: false,
@@ -281,8 +262,7 @@ export function idleInput(cib: Cib): PlanInput {
 
 export function planTransition(input2: PlanInput): TransitionPlan {
   const plan = regularPlan(input2)
-  const isStuck = input2.protocol >= deadManProtocol &&
-    outlivesTicket(plan.transition.work, plan.graph, input2.deadManFailed)
+  const isStuck = outlivesTicket(plan.transition.work, plan.graph, input2.deadManFailed)
   return isStuck ? stoppingUnfenced(plan, input2) : plan
 }
 
@@ -324,7 +304,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
   const assumed = assumingPromoted(cib)
   const transition = scheduleWithoutDeadlock(input2.urgent ? assumingActive(assumed) : assumed)
   const work = transition.work
-  const graph = afterProbes(canonicalSteps(transition), cib, input2.protocol)
+  const graph = afterProbes(canonicalSteps(transition), cib)
   let plan: TransitionPlan = TransitionPlan$({
     steps: emptyMap<number, Step>(),
     replans: List.of<Replan>(),
@@ -371,7 +351,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
     ),
   })
   if (!input2.urgent) {
-    plan = alter(plan, { steps: secureMigrations(plan.steps, work, plan.doubted, awaitsProbes, input2.protocol) })
+    plan = alter(plan, { steps: secureMigrations(plan.steps, work, plan.doubted, awaitsProbes) })
   }
   plan = alter(plan, {
     replans: concat(
@@ -380,10 +360,10 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
           reason => ReplanAfterActions$({ kind: 'ReplanAfterActions', reason })
         ),
       ),
-      promotionRetry(plan.steps, alter(cluster, { cib }), work, input2.pausedPromotions, input2.protocol),
+      promotionRetry(plan.steps, alter(cluster, { cib }), work, input2.pausedPromotions),
     ),
   })
-  const futile = input2.protocol >= rolesProtocol ? monitorsOfStopped(plan.steps) : emptySet<number>()
+  const futile = monitorsOfStopped(plan.steps)
   if (size(futile) !== 0) {
     plan = alter(plan, {
       steps: mapValues(
@@ -424,9 +404,6 @@ export function lastingDoubts(input2: PlanInput, work: SchedulerState): SortedSe
     return emptySet<string>()
   }
   const configured = intersect(input2.doubted, setOf<string>(input2.cluster.cib.resources.items.map(r => r.name)))
-  if (input2.protocol < gateProtocol) {
-    return configured
-  }
   if (work.hosts.items.some(node => node.unclean)) {
     return input2.doubted
   }
@@ -451,33 +428,15 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '215:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '207:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '216:37'), history), '216:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '208:37'), history), '208:5'),
     })
-  }
-  if (input2.protocol < correctedPlansProtocol) {
-    cib2 = alter(cib2, {
-      settings: append(
-        cib2.settings,
-        NameValueSet$({
-          rule: Known$({ kind: 'Known', holds: true }),
-          values: mapOf<string, Value>([['#former-plans', booleanValue(true)]]),
-        }),
-      ),
-    })
-  }
-  if (input2.protocol < gateProtocol) {
-    return cib2
   }
   cib2 = withNewcomersBanned(cib2, input2.cluster.hosts, input2.memory)
   cib2 = withoutPromotableMigrations(cib2)
-  if (input2.protocol >= deviceMoveProtocol) {
-    cib2 = withoutImpossibleMigrations(cib2)
-  }
-  if (input2.protocol >= successorsProtocol) {
-    cib2 = withoutDependentMigrations(cib2)
-  }
+  cib2 = withoutImpossibleMigrations(cib2)
+  cib2 = withoutDependentMigrations(cib2)
   cib2 = withReprobesAsStops(cib2)
   cib2 = withPromotionsPaused(cib2, input2.cluster.hosts, input2.pausedPromotions)
   return cib2
@@ -493,13 +452,13 @@ export function clearingsDue(
     return emptyMap<number, Step>()
   }
   const planned = clearingsIn(graph, input2.cluster.cib)
-  return size(planned) === 0 && input2.protocol >= gateProtocol ? overdueClearings(work) : planned
+  return size(planned) === 0 ? overdueClearings(work) : planned
 }
 
 /** A probe may find a promoted instance, or a resource with the opposite ticket constraint. */
-export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
+export function afterProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
-  steps2 = afterOpposites(promotingAfterProbes(steps2), cib, protocol >= gateProtocol)
+  steps2 = afterOpposites(promotingAfterProbes(steps2), cib)
   return steps2
 }
 
@@ -511,26 +470,16 @@ export function possibleSteps(
   work: SchedulerState,
 ): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
-  if (input2.protocol >= rolesProtocol) {
-    steps2 = promotingAfterDemotions(steps2)
-  }
+  steps2 = promotingAfterDemotions(steps2)
   steps2 = withoutWaitingStarts(steps2, work)
   if (input2.startingUp) {
     steps2 = withoutStartupFencing(fencingMembersFirst(steps2, cib), cib)
   }
   const away = hostsAmong(input2.cluster, input2.inGracePeriod)
   if (size(away) !== 0) {
-    steps2 = independentOf(steps2, work, away)
+    steps2 = afterOpenProbes(independentOf(steps2, work, away), input2.cluster.cib, away)
   }
-  if (size(away) !== 0 && input2.protocol >= openProbesProtocol) {
-    steps2 = afterOpenProbes(steps2, input2.cluster.cib, away)
-  }
-  if (input2.protocol >= rivalsProtocol) {
-    steps2 = fencingRivalsFirst(steps2, input2.cluster)
-  }
-  if (input2.protocol < unfencingProtocol) {
-    return steps2
-  }
+  steps2 = fencingRivalsFirst(steps2, input2.cluster)
   steps2 = unfencingOnlyWithQuorum(steps2, work)
   steps2 = stoppingSurvivorsFirst(steps2, cib)
   return steps2
@@ -544,15 +493,11 @@ export function informedSteps(
   work: SchedulerState,
 ): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
-  if (input2.protocol >= unfencingProtocol) {
-    steps2 = probingBeforeUnfencing(steps2, cib)
-    if (input2.urgent) {
-      steps2 = withoutEarlyUnfencing(steps2, cib)
-    }
+  steps2 = probingBeforeUnfencing(steps2, cib)
+  if (input2.urgent) {
+    steps2 = withoutEarlyUnfencing(steps2, cib)
   }
-  if (input2.protocol >= gateProtocol) {
-    steps2 = withoutAnsweredProbes(steps2, withoutCleanedUp(input2.cluster.cib))
-  }
+  steps2 = withoutAnsweredProbes(steps2, withoutCleanedUp(input2.cluster.cib))
   if (!input2.urgent) {
     steps2 = probesFirst(steps2, work, probesMayFindActive(input2), !input2.unfencingFailed)
   }
@@ -569,17 +514,14 @@ export function secureMigrations(
   work: SchedulerState,
   doubted: SortedSet<string>,
   awaitsProbes: boolean,
-  protocol: number,
 ): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
   const activates = steps2.values.some(
     s => among<string>(taskOf(s), taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
   )
-  if (size(doubted) !== 0 && (!awaitsProbes || protocol >= gateProtocol && activates)) {
+  if (size(doubted) !== 0 && (!awaitsProbes || activates)) {
     steps2 = withReprobes(steps2, work, doubted)
-    if (protocol >= gateProtocol) {
-      steps2 = afterProbes(steps2, work.cib, protocol)
-    }
+    steps2 = afterProbes(steps2, work.cib)
   }
   steps2 = withTargetsStoppedLast(steps2, work, doubted)
   steps2 = withTargetsPrepared(steps2, work)
@@ -598,15 +540,9 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
       ['a resource waits for the fencing of its opposite\'s node', handsOverByFencing(work, steps)],
       ['a surplus instance holds a promotion score', stopsSurplusInstance(plan.transition)],
       ['the stop on the source of a migration holds up a reload or a move', endsDanglingMigration(steps, work)],
-      [
-        'a stop ends the last effect of a cleared failure',
-        input2.protocol >= gateProtocol && endsClearedFailure(steps, work.cib),
-      ],
-      ['a fencing ends the effects of a failure', input2.protocol >= gateProtocol && fencesAwayFailure(steps, work)],
-      [
-        'a broken migration holds up a reload or a start',
-        input2.protocol >= gateProtocol && endsBrokenMigration(steps, work),
-      ],
+      ['a stop ends the last effect of a cleared failure', endsClearedFailure(steps, work.cib)],
+      ['a fencing ends the effects of a failure', fencesAwayFailure(steps, work)],
+      ['a broken migration holds up a reload or a start', endsBrokenMigration(steps, work)],
       [
         'a probe will bring a failure back into view',
         hidesFailure(plan.cluster.cib) && steps.values.some(s => probedResource(s) !== null),

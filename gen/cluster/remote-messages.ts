@@ -74,7 +74,7 @@ export type SendReport = Rec & {
 
 /**
  * To the parent, before a `WholeState` and at each change: the stops that have announced a restart to an agent that asks for settling
- * stops (see `cluster/recovery`). `SettleStop` orders one. Releases before 0.6.0 drop both.
+ * stops (see `cluster/recovery`). `SettleStop` orders one.
  */
 export type RestartsPromised = Rec & {
   readonly kind: 'RestartsPromised'

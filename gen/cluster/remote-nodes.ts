@@ -258,10 +258,7 @@ export interface RemoteNodesState {
   readonly current: Ring
   /** Its members. */
   readonly peers: SortedSet<NodeId>
-  /**
-   * Members that have shown on this ring that their release supports satellites in the CIB. Other releases would regard the
-   * satellites' resources as stopped.
-   */
+  /** The members that have shown on this ring that they track the satellites of the CIB. */
   readonly capable: SortedSet<NodeId>
   /**
    * Satellites whose grace period has ended; `None` until this partition may fence, a satellite reports, or a member supplies a set.
@@ -898,14 +895,14 @@ function onSwitchOffExpiry(x: RemoteNodesWork): void {
 function onResumeDelay(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(127, self === min(state.peers, '438:18'))) return x.refuse(127)
+  if (!x.asked(127, self === min(state.peers, '436:18'))) return x.refuse(127)
   x.emit(Announce$({ kind: 'Announce', word: ResumeWithoutSatellites$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
 function onGracePeriod(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(128, self === min(state.peers, '443:18'))) return x.refuse(128)
+  if (!x.asked(128, self === min(state.peers, '441:18'))) return x.refuse(128)
   x.emit(Announce$({
     kind: 'Announce',
     word: GracePeriodOver$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
@@ -916,9 +913,9 @@ function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
   state.notices = x.wrote(129, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
   for (const [s, h2] of pairs(keepKeys(cluster.hosts, keysOf(state.promises)))) {
-    if (x.asked(130, isParentOf(x, s) && valueAt(state.liaisons, s, '453:28').reported)) {
-      const session = RemoteSession$({ ring: state.current, serial: valueAt(state.liaisons, s, '454:60').serial })
-      for (const [job, notice] of pairs(settlingStopsDue(transition, h2, valueAt(state.promises, s, '455:60')))) {
+    if (x.asked(130, isParentOf(x, s) && valueAt(state.liaisons, s, '451:28').reported)) {
+      const session = RemoteSession$({ ring: state.current, serial: valueAt(state.liaisons, s, '452:60').serial })
+      for (const [job, notice] of pairs(settlingStopsDue(transition, h2, valueAt(state.promises, s, '453:60')))) {
         x.send(SettleStop$({ kind: 'SettleStop', session, job, notice }), s)
       }
     }
@@ -947,11 +944,11 @@ function onFallbackBegun(x: RemoteNodesWork): void {
 function onCommandSatellite(x: RemoteNodesWork, { node, directive }: CommandSatellite): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(134, isParentOf(x, node) && valueAt(state.liaisons, node, '475:29').reported && !spared)) {
+  if (x.asked(134, isParentOf(x, node) && valueAt(state.liaisons, node, '473:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, RecoveryHint>(), directive.job)
       : null
-    const session = RemoteSession$({ ring: state.current, serial: valueAt(state.liaisons, node, '480:58').serial })
+    const session = RemoteSession$({ ring: state.current, serial: valueAt(state.liaisons, node, '478:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
   if (!x.asked(135, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(135) // the session continues
@@ -1004,11 +1001,11 @@ function announce(x: RemoteNodesWork): void {
 function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(closed, keysOf(state.liaisons)).items) {
-    if (x.asked(11, valueAt(state.liaisons, s, '301:10').parent === parent)) {
+    if (x.asked(11, valueAt(state.liaisons, s, '299:10').parent === parent)) {
       endSession(x, s)
     }
   }
-  state.serial = x.wrote(12, int(state.serial + 1, '303:15'))
+  state.serial = x.wrote(12, int(state.serial + 1, '301:15'))
   state.promises = x.wrote(13, dropKeys(state.promises, opened))
   for (const s2 of opened.items) {
     if (x.asked(14, has(keysOf(state.liaisons), s2))) {
@@ -1035,7 +1032,7 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
 /** Marks the state of a satellite that had reported as unknown again. */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(19, valueAt(state.liaisons, satellite, '317:10').reported)) return // the satellite had not reported
+  if (!x.asked(19, valueAt(state.liaisons, satellite, '315:10').reported)) return // the satellite had not reported
   state.awaited = x.wrote(20, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
@@ -1060,10 +1057,10 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: RemoteRepo
     }
     if (report.kind === 'WholeState') {
       const { own } = report
-      if (x.asked(25, !valueAt(state.liaisons, satellite, '332:33').reported)) {
+      if (x.asked(25, !valueAt(state.liaisons, satellite, '330:33').reported)) {
         state.liaisons = x.wrote(
           26,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '333:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '331:9'), { reported: true })),
         )
         state.unnoted = x.wrote(27, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(28, without(state.awaited, setOf<NodeId>([satellite])))
@@ -1072,7 +1069,7 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: RemoteRepo
           state.excused = x.wrote(31, emptySet<NodeId>())
         }
         if (x.asked(32, has(state.timed, satellite))) {
-          x.arm(gracePeriod, delay(state.grace, '340:33'))
+          x.arm(gracePeriod, delay(state.grace, '338:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -1080,13 +1077,13 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: RemoteRepo
     }
     if (report.kind === 'JobResult') {
       const { job, ending } = report
-      if (x.asked(33, valueAt(state.liaisons, satellite, '343:36').reported)) {
+      if (x.asked(33, valueAt(state.liaisons, satellite, '341:36').reported)) {
         x.emit(RemoteResult$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
-      if (x.asked(34, valueAt(state.liaisons, satellite, '348:28').reported)) {
+      if (x.asked(34, valueAt(state.liaisons, satellite, '346:28').reported)) {
         x.emit(RemoteShutdownRequested$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -1127,7 +1124,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(42, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(43, state.awaited)
-    x.arm(gracePeriod, delay(state.grace, '372:7'))
+    x.arm(gracePeriod, delay(state.grace, '370:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -1150,7 +1147,7 @@ function endCall(x: RemoteNodesWork, fencer: NodeId, satellite: NodeId): void {
   if (!x.asked(49, has(state.earlierCalls, fencer))) return // the member has reported no call
   state.earlierCalls = x.wrote(
     50,
-    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '403:29'), setOf<NodeId>([satellite]))),
+    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '401:29'), setOf<NodeId>([satellite]))),
   )
 }
 
@@ -1194,7 +1191,7 @@ function isCurrentSession(
 }
 
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '262:80').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '260:80').parent === self
 }
 
 function isHeld({ state }: RemoteNodesReading, satellite: NodeId): boolean {
@@ -1208,145 +1205,145 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 161, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 162, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 163, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 164, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 165, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'assign', file, line: 166, column: 5, text: 'reportedCalls := {}', field: 'reportedCalls' },
-  /* 6 */ { kind: 'assign', file, line: 167, column: 5, text: 'earlierCalls := {}', field: 'earlierCalls' },
-  /* 7 */ { kind: 'when', file, line: 240, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
-  /* 8 */ { kind: 'assign', file, line: 242, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 9 */ { kind: 'assign', file, line: 243, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 10 */ { kind: 'assign', file, line: 244, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 11 */ { kind: 'if', file, line: 301, column: 10, text: 'remoteSessions[s].parent == parent' },
-  /* 12 */ { kind: 'assign', file, line: 303, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 13 */ { kind: 'assign', file, line: 304, column: 5, text: 'promises := promises - opened', field: 'promises' },
-  /* 14 */ { kind: 'if', file, line: 306, column: 10, text: 's in keys(remoteSessions)' },
-  /* 15 */ { kind: 'assign', file, line: 307, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 16 */ { kind: 'when', file, line: 309, column: 10, text: 'parent == self', reason: 'another node is the parent' },
-  /* 17 */ { kind: 'assign', file, line: 310, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 18 */ { kind: 'assign', file, line: 311, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
-  /* 19 */ { kind: 'when', file, line: 317, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
-  /* 20 */ { kind: 'assign', file, line: 318, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 21 */ { kind: 'assign', file, line: 324, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 325, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 23 */ { kind: 'where', file, line: 331, column: 27, text: 'isHeld(satellite)' },
-  /* 24 */ { kind: 'assign', file, line: 331, column: 48, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
-  /* 25 */ { kind: 'where', file, line: 332, column: 29, text: 'not remoteSessions[satellite].reported' },
-  /* 26 */ { kind: 'assign', file, line: 333, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
-  /* 27 */ { kind: 'assign', file, line: 334, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
-  /* 28 */ { kind: 'assign', file, line: 335, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 29 */ { kind: 'assign', file, line: 336, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 30 */ { kind: 'if', file, line: 338, column: 12, text: 'satellite in excused' },
-  /* 31 */ { kind: 'assign', file, line: 338, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 32 */ { kind: 'if', file, line: 340, column: 12, text: 'satellite in timed' },
-  /* 33 */ { kind: 'where', file, line: 343, column: 36, text: 'remoteSessions[satellite].reported' },
-  /* 34 */ { kind: 'where', file, line: 348, column: 28, text: 'remoteSessions[satellite].reported' },
-  /* 35 */ { kind: 'assign', file, line: 355, column: 5, text: 'storing := unstored', field: 'noting' },
-  /* 36 */ { kind: 'assign', file, line: 356, column: 5, text: 'unstored := {}', field: 'unnoted' },
-  /* 37 */ { kind: 'assign', file, line: 357, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 38 */ { kind: 'assign', file, line: 358, column: 5, text: 'revised := false', field: 'revised' },
-  /* 39 */ { kind: 'if', file, line: 367, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
-  /* 40 */ { kind: 'assign', file, line: 368, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 41 */ { kind: 'if', file, line: 369, column: 8, text: 'timed == {}' },
-  /* 42 */ { kind: 'if', file, line: 370, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 43 */ { kind: 'assign', file, line: 371, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 44 */ { kind: 'assign', file, line: 376, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 45 */ { kind: 'if', file, line: 378, column: 8, text: 'excusable and not resumePending' },
-  /* 46 */ { kind: 'if', file, line: 379, column: 8, text: 'resumePending and not excusable' },
-  /* 47 */ { kind: 'assign', file, line: 380, column: 5, text: 'resumePending := excusable', field: 'lulling' },
-  /* 48 */ { kind: 'if', file, line: 381, column: 8, text: 'silent == {} and missing == excused' },
-  /* 49 */ { kind: 'when', file, line: 402, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
-  /* 50 */ { kind: 'assign', file, line: 403, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
-  /* 51 */ { kind: 'assign', file, line: 408, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
-  /* 52 */ { kind: 'assign', file, line: 410, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
-  /* 53 */ { kind: 'when', file, line: 430, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 54 */ { kind: 'assign', file, line: 431, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 55 */ { kind: 'assign', file, line: 432, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
-  /* 56 */ { kind: 'when', file, line: 142, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
-  /* 57 */ { kind: 'assign', file, line: 143, column: 5, text: 'defined := s.current.defined', field: 'defined' },
-  /* 58 */ { kind: 'assign', file, line: 146, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 59 */ { kind: 'assign', file, line: 147, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 60 */ { kind: 'when', file, line: 148, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
-  /* 61 */ { kind: 'assign', file, line: 149, column: 5, text: 'revised := true', field: 'revised' },
-  /* 62 */ { kind: 'assign', file, line: 151, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 63 */ { kind: 'assign', file, line: 158, column: 5, text: 'current := ring', field: 'current' },
-  /* 64 */ { kind: 'when', file, line: 174, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
-  /* 65 */ { kind: 'assign', file, line: 175, column: 5, text: 'reportedCalls := calling & satellitesOf(cluster)', field: 'reportedCalls' },
-  /* 66 */ { kind: 'if', file, line: 176, column: 8, text: 'reportedCalls != {}' },
-  /* 67 */ { kind: 'where', file, line: 182, column: 45, text: 'its == current' },
-  /* 68 */ { kind: 'assign', file, line: 182, column: 62, text: 'earlierCalls[from] := calls', field: 'earlierCalls' },
-  /* 69 */ { kind: 'when', file, line: 184, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 70 */ { kind: 'when', file, line: 184, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 71 */ { kind: 'assign', file, line: 186, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 72 */ { kind: 'if', file, line: 187, column: 8, text: 'satellites != None' },
-  /* 73 */ { kind: 'assign', file, line: 187, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 74 */ { kind: 'assign', file, line: 188, column: 5, text: 'capable := capable + { from }', field: 'capable' },
-  /* 75 */ { kind: 'if', file, line: 189, column: 8, text: 'capable == peers' },
-  /* 76 */ { kind: 'if', file, line: 193, column: 8, text: 'phase == Dormant' },
-  /* 77 */ { kind: 'assign', file, line: 194, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 78 */ { kind: 'assign', file, line: 195, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 79 */ { kind: 'assign', file, line: 196, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 80 */ { kind: 'if', file, line: 199, column: 10, text: 'capable != peers' },
-  /* 81 */ { kind: 'assign', file, line: 202, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 82 */ { kind: 'assign', file, line: 203, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 83 */ { kind: 'assign', file, line: 204, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 84 */ { kind: 'if', file, line: 205, column: 8, text: 'acts or overdue != None' },
-  /* 85 */ { kind: 'assign', file, line: 205, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 86 */ { kind: 'assign', file, line: 210, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 87 */ { kind: 'assign', file, line: 211, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 88 */ { kind: 'assign', file, line: 216, column: 34, text: 'overdue := Some(before - satellites)', field: 'overdue' },
-  /* 89 */ { kind: 'assign', file, line: 217, column: 5, text: 'awaited := awaited + satellites & listed', field: 'awaited' },
-  /* 90 */ { kind: 'assign', file, line: 218, column: 5, text: 'timed := {}', field: 'timed' },
-  /* 91 */ { kind: 'assign', file, line: 226, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 92 */ { kind: 'when', file, line: 227, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
-  /* 93 */ { kind: 'assign', file, line: 228, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 94 */ { kind: 'assign', file, line: 232, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 95 */ { kind: 'when', file, line: 233, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
-  /* 96 */ { kind: 'assign', file, line: 234, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 97 */ { kind: 'assign', file, line: 235, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 98 */ { kind: 'when', file, line: 248, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 99 */ { kind: 'where', file, line: 268, column: 53, text: 'ring == current' },
-  /* 100 */ { kind: 'where', file, line: 269, column: 55, text: 'isCurrentSession(satellite, session, from)' },
-  /* 101 */ { kind: 'where', file, line: 273, column: 29, text: 'ring == current' },
-  /* 102 */ { kind: 'assign', file, line: 274, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 103 */ { kind: 'assign', file, line: 275, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 104 */ { kind: 'if', file, line: 276, column: 12, text: 'silent == {}' },
-  /* 105 */ { kind: 'assign', file, line: 276, column: 27, text: 'storing := {}', field: 'noting' },
-  /* 106 */ { kind: 'where', file, line: 278, column: 43, text: 'ring == current and resumePending' },
-  /* 107 */ { kind: 'assign', file, line: 279, column: 9, text: 'resumePending := false', field: 'lulling' },
-  /* 108 */ { kind: 'assign', file, line: 280, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 109 */ { kind: 'where', file, line: 282, column: 47, text: 'ring == current and acts and satellites meets timed' },
-  /* 110 */ { kind: 'assign', file, line: 284, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 111 */ { kind: 'assign', file, line: 285, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 112 */ { kind: 'where', file, line: 287, column: 30, text: 'node in listed' },
-  /* 113 */ { kind: 'if', file, line: 289, column: 12, text: 'not isHeld(node)' },
-  /* 114 */ { kind: 'where', file, line: 291, column: 35, text: 'not done and node in turnedAway' },
-  /* 115 */ { kind: 'assign', file, line: 388, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
-  /* 116 */ { kind: 'assign', file, line: 390, column: 5, text: 'requested := now', field: 'requested' },
-  /* 117 */ { kind: 'if', file, line: 394, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 118 */ { kind: 'assign', file, line: 394, column: 40, text: 'calling := calling + { node }', field: 'calling' },
-  /* 119 */ { kind: 'if', file, line: 397, column: 8, text: 'node in reportedCalls' },
-  /* 120 */ { kind: 'assign', file, line: 398, column: 5, text: 'calling := calling - { node }', field: 'calling' },
-  /* 121 */ { kind: 'assign', file, line: 399, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
-  /* 122 */ { kind: 'when', file, line: 414, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 123 */ { kind: 'when', file, line: 415, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
-  /* 124 */ { kind: 'assign', file, line: 416, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 125 */ { kind: 'assign', file, line: 422, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 126 */ { kind: 'assign', file, line: 423, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
-  /* 127 */ { kind: 'when', file, line: 438, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 128 */ { kind: 'when', file, line: 443, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 129 */ { kind: 'assign', file, line: 451, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 130 */ { kind: 'if', file, line: 453, column: 10, text: 'isParentOf(s) and remoteSessions[s].reported' },
-  /* 131 */ { kind: 'when', file, line: 464, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 132 */ { kind: 'assign', file, line: 465, column: 5, text: 'promises := if stops == {} then promises - { satellite } else promises + { satellite: stops }', field: 'promises' },
-  /* 133 */ { kind: 'assign', file, line: 469, column: 22, text: 'notices := {}', field: 'notices' },
-  /* 134 */ { kind: 'if', file, line: 475, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 135 */ { kind: 'when', file, line: 483, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 136 */ { kind: 'assign', file, line: 484, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 137 */ { kind: 'assign', file, line: 485, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 138 */ { kind: 'assign', file, line: 486, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 160, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 161, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 162, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 163, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 164, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'assign', file, line: 165, column: 5, text: 'reportedCalls := {}', field: 'reportedCalls' },
+  /* 6 */ { kind: 'assign', file, line: 166, column: 5, text: 'earlierCalls := {}', field: 'earlierCalls' },
+  /* 7 */ { kind: 'when', file, line: 238, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
+  /* 8 */ { kind: 'assign', file, line: 240, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 9 */ { kind: 'assign', file, line: 241, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 10 */ { kind: 'assign', file, line: 242, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 11 */ { kind: 'if', file, line: 299, column: 10, text: 'remoteSessions[s].parent == parent' },
+  /* 12 */ { kind: 'assign', file, line: 301, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 13 */ { kind: 'assign', file, line: 302, column: 5, text: 'promises := promises - opened', field: 'promises' },
+  /* 14 */ { kind: 'if', file, line: 304, column: 10, text: 's in keys(remoteSessions)' },
+  /* 15 */ { kind: 'assign', file, line: 305, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 16 */ { kind: 'when', file, line: 307, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 17 */ { kind: 'assign', file, line: 308, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 18 */ { kind: 'assign', file, line: 309, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 19 */ { kind: 'when', file, line: 315, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
+  /* 20 */ { kind: 'assign', file, line: 316, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 21 */ { kind: 'assign', file, line: 322, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 323, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 23 */ { kind: 'where', file, line: 329, column: 27, text: 'isHeld(satellite)' },
+  /* 24 */ { kind: 'assign', file, line: 329, column: 48, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
+  /* 25 */ { kind: 'where', file, line: 330, column: 29, text: 'not remoteSessions[satellite].reported' },
+  /* 26 */ { kind: 'assign', file, line: 331, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
+  /* 27 */ { kind: 'assign', file, line: 332, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
+  /* 28 */ { kind: 'assign', file, line: 333, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 29 */ { kind: 'assign', file, line: 334, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 30 */ { kind: 'if', file, line: 336, column: 12, text: 'satellite in excused' },
+  /* 31 */ { kind: 'assign', file, line: 336, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 32 */ { kind: 'if', file, line: 338, column: 12, text: 'satellite in timed' },
+  /* 33 */ { kind: 'where', file, line: 341, column: 36, text: 'remoteSessions[satellite].reported' },
+  /* 34 */ { kind: 'where', file, line: 346, column: 28, text: 'remoteSessions[satellite].reported' },
+  /* 35 */ { kind: 'assign', file, line: 353, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 36 */ { kind: 'assign', file, line: 354, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 37 */ { kind: 'assign', file, line: 355, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 38 */ { kind: 'assign', file, line: 356, column: 5, text: 'revised := false', field: 'revised' },
+  /* 39 */ { kind: 'if', file, line: 365, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 40 */ { kind: 'assign', file, line: 366, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 41 */ { kind: 'if', file, line: 367, column: 8, text: 'timed == {}' },
+  /* 42 */ { kind: 'if', file, line: 368, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 43 */ { kind: 'assign', file, line: 369, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 44 */ { kind: 'assign', file, line: 374, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 45 */ { kind: 'if', file, line: 376, column: 8, text: 'excusable and not resumePending' },
+  /* 46 */ { kind: 'if', file, line: 377, column: 8, text: 'resumePending and not excusable' },
+  /* 47 */ { kind: 'assign', file, line: 378, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 48 */ { kind: 'if', file, line: 379, column: 8, text: 'silent == {} and missing == excused' },
+  /* 49 */ { kind: 'when', file, line: 400, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
+  /* 50 */ { kind: 'assign', file, line: 401, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
+  /* 51 */ { kind: 'assign', file, line: 406, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
+  /* 52 */ { kind: 'assign', file, line: 408, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
+  /* 53 */ { kind: 'when', file, line: 428, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 54 */ { kind: 'assign', file, line: 429, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 55 */ { kind: 'assign', file, line: 430, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
+  /* 56 */ { kind: 'when', file, line: 141, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
+  /* 57 */ { kind: 'assign', file, line: 142, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 58 */ { kind: 'assign', file, line: 145, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 59 */ { kind: 'assign', file, line: 146, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 60 */ { kind: 'when', file, line: 147, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
+  /* 61 */ { kind: 'assign', file, line: 148, column: 5, text: 'revised := true', field: 'revised' },
+  /* 62 */ { kind: 'assign', file, line: 150, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 63 */ { kind: 'assign', file, line: 157, column: 5, text: 'current := ring', field: 'current' },
+  /* 64 */ { kind: 'when', file, line: 173, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
+  /* 65 */ { kind: 'assign', file, line: 174, column: 5, text: 'reportedCalls := calling & satellitesOf(cluster)', field: 'reportedCalls' },
+  /* 66 */ { kind: 'if', file, line: 175, column: 8, text: 'reportedCalls != {}' },
+  /* 67 */ { kind: 'where', file, line: 181, column: 45, text: 'its == current' },
+  /* 68 */ { kind: 'assign', file, line: 181, column: 62, text: 'earlierCalls[from] := calls', field: 'earlierCalls' },
+  /* 69 */ { kind: 'when', file, line: 183, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 70 */ { kind: 'when', file, line: 183, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 71 */ { kind: 'assign', file, line: 185, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 72 */ { kind: 'if', file, line: 186, column: 8, text: 'satellites != None' },
+  /* 73 */ { kind: 'assign', file, line: 186, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 74 */ { kind: 'assign', file, line: 187, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 75 */ { kind: 'if', file, line: 188, column: 8, text: 'capable == peers' },
+  /* 76 */ { kind: 'if', file, line: 192, column: 8, text: 'phase == Dormant' },
+  /* 77 */ { kind: 'assign', file, line: 193, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 78 */ { kind: 'assign', file, line: 194, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 79 */ { kind: 'assign', file, line: 195, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 80 */ { kind: 'if', file, line: 197, column: 10, text: 'capable != peers' },
+  /* 81 */ { kind: 'assign', file, line: 200, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 82 */ { kind: 'assign', file, line: 201, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 83 */ { kind: 'assign', file, line: 202, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 84 */ { kind: 'if', file, line: 203, column: 8, text: 'acts or overdue != None' },
+  /* 85 */ { kind: 'assign', file, line: 203, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 86 */ { kind: 'assign', file, line: 208, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 87 */ { kind: 'assign', file, line: 209, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 88 */ { kind: 'assign', file, line: 214, column: 34, text: 'overdue := Some(before - satellites)', field: 'overdue' },
+  /* 89 */ { kind: 'assign', file, line: 215, column: 5, text: 'awaited := awaited + satellites & listed', field: 'awaited' },
+  /* 90 */ { kind: 'assign', file, line: 216, column: 5, text: 'timed := {}', field: 'timed' },
+  /* 91 */ { kind: 'assign', file, line: 224, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 92 */ { kind: 'when', file, line: 225, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 93 */ { kind: 'assign', file, line: 226, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 94 */ { kind: 'assign', file, line: 230, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 95 */ { kind: 'when', file, line: 231, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 96 */ { kind: 'assign', file, line: 232, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 97 */ { kind: 'assign', file, line: 233, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 98 */ { kind: 'when', file, line: 246, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 99 */ { kind: 'where', file, line: 266, column: 53, text: 'ring == current' },
+  /* 100 */ { kind: 'where', file, line: 267, column: 55, text: 'isCurrentSession(satellite, session, from)' },
+  /* 101 */ { kind: 'where', file, line: 271, column: 29, text: 'ring == current' },
+  /* 102 */ { kind: 'assign', file, line: 272, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 103 */ { kind: 'assign', file, line: 273, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 104 */ { kind: 'if', file, line: 274, column: 12, text: 'silent == {}' },
+  /* 105 */ { kind: 'assign', file, line: 274, column: 27, text: 'storing := {}', field: 'noting' },
+  /* 106 */ { kind: 'where', file, line: 276, column: 43, text: 'ring == current and resumePending' },
+  /* 107 */ { kind: 'assign', file, line: 277, column: 9, text: 'resumePending := false', field: 'lulling' },
+  /* 108 */ { kind: 'assign', file, line: 278, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 109 */ { kind: 'where', file, line: 280, column: 47, text: 'ring == current and acts and satellites meets timed' },
+  /* 110 */ { kind: 'assign', file, line: 282, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 111 */ { kind: 'assign', file, line: 283, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 112 */ { kind: 'where', file, line: 285, column: 30, text: 'node in listed' },
+  /* 113 */ { kind: 'if', file, line: 287, column: 12, text: 'not isHeld(node)' },
+  /* 114 */ { kind: 'where', file, line: 289, column: 35, text: 'not done and node in turnedAway' },
+  /* 115 */ { kind: 'assign', file, line: 386, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
+  /* 116 */ { kind: 'assign', file, line: 388, column: 5, text: 'requested := now', field: 'requested' },
+  /* 117 */ { kind: 'if', file, line: 392, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 118 */ { kind: 'assign', file, line: 392, column: 40, text: 'calling := calling + { node }', field: 'calling' },
+  /* 119 */ { kind: 'if', file, line: 395, column: 8, text: 'node in reportedCalls' },
+  /* 120 */ { kind: 'assign', file, line: 396, column: 5, text: 'calling := calling - { node }', field: 'calling' },
+  /* 121 */ { kind: 'assign', file, line: 397, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
+  /* 122 */ { kind: 'when', file, line: 412, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 123 */ { kind: 'when', file, line: 413, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
+  /* 124 */ { kind: 'assign', file, line: 414, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 125 */ { kind: 'assign', file, line: 420, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 126 */ { kind: 'assign', file, line: 421, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
+  /* 127 */ { kind: 'when', file, line: 436, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 128 */ { kind: 'when', file, line: 441, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 129 */ { kind: 'assign', file, line: 449, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 130 */ { kind: 'if', file, line: 451, column: 10, text: 'isParentOf(s) and remoteSessions[s].reported' },
+  /* 131 */ { kind: 'when', file, line: 462, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 132 */ { kind: 'assign', file, line: 463, column: 5, text: 'promises := if stops == {} then promises - { satellite } else promises + { satellite: stops }', field: 'promises' },
+  /* 133 */ { kind: 'assign', file, line: 467, column: 22, text: 'notices := {}', field: 'notices' },
+  /* 134 */ { kind: 'if', file, line: 473, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 135 */ { kind: 'when', file, line: 481, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 136 */ { kind: 'assign', file, line: 482, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 137 */ { kind: 'assign', file, line: 483, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 138 */ { kind: 'assign', file, line: 484, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {

@@ -5,7 +5,6 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
-  among,
   append,
   concat,
   drop,
@@ -46,12 +45,13 @@ import {
   configure,
   firstState,
   ignoring,
+  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Content, type Edit, type HistoryEntry, noEdits, tookEffect, withEditLogged } from '../cluster/edits.ts'
+import { type Content, type Edit, noEdits, tookEffect, withEditLogged } from '../cluster/edits.ts'
 import {
   type Naming,
   NamingShape,
@@ -167,8 +167,6 @@ import {
   namesIn,
 } from '../cluster/replication/introductions.ts'
 import {
-  type CheckSpace,
-  CheckSpaceShape,
   type CheckStored,
   CheckStoredShape,
   type DiskChanged,
@@ -177,13 +175,9 @@ import {
   NoSpaceShape,
   type RequestKey,
   RequestKeyShape,
-  type SpaceChecked,
-  SpaceCheckedShape,
   type StoredChecked,
   StoredCheckedShape,
-  changesConfiguration,
   isQuorumOf,
-  largestUncheckedEdit,
   votesIn,
 } from '../cluster/replication/storage.ts'
 import {
@@ -197,17 +191,9 @@ import {
   unused,
 } from '../cluster/revisions.ts'
 import { withNodesChanged } from '../cluster/roster.ts'
-import {
-  commitProtocol,
-  diskQuorumProtocol,
-  foundingProtocol,
-  identityProtocol,
-  keptNamesProtocol,
-  oldestProtocol,
-  protocolVersion,
-} from '../cluster/versions.ts'
+import { oldestProtocol, protocolVersion } from '../cluster/versions.ts'
 import { $hashes } from '../hashes.ts'
-import { type NameValueSet, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
+import type { NameValueSet, Rule, Value } from '../policy/values.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Regular,
@@ -233,7 +219,7 @@ import {
  *
  * A *revision* is a ring id and an *epoch*, which counts the changes. Revisions are compared by ring first and then by epoch, like
  * Raft's term and index (see `cluster/revisions`). A configuration's *lineage* lists its revision and then that revision's ancestors.
- * An *edit* (`Revise`) is a compare-and-swap on one revision, whereas `Configure` replaces the CIB unconditionally.
+ * An *edit* (`Revise`) is a compare-and-swap on one revision.
  *
  * On a new ring, each member multicasts its revision (`RevisionOffer`). Unless all have the same, the member with the newest sends its
  * configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
@@ -282,19 +268,15 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * An unanswered request of this node.
  *
  * - `order`: the request itself.
- * - `base`: the epoch of the configuration when the request was made.
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
  * - `needsDisks`: the answer also waits for `RequestStored`. `storedBy` have sent that, and `unable` have sent `NotStored`.
- * - `unchecked`: the members whose `SpaceReport` is outstanding, in an older protocol.
  */
 export type Pending = Rec & {
   readonly order: ClusterRequest
-  readonly base: number
   readonly waiting: SortedSet<NodeId> | null
   readonly revision: Revision | null
-  readonly unchecked: SortedSet<NodeId>
   readonly repeated: boolean
   readonly refused: boolean
   readonly needsDisks: boolean
@@ -349,10 +331,8 @@ export const PendingShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'order', shape: ClusterRequestShape },
-    { name: 'base', shape: { kind: 'int' } },
     { name: 'waiting', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
     { name: 'revision', shape: { kind: 'option', of: RevisionShape } },
-    { name: 'unchecked', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'repeated', shape: { kind: 'bool' } },
     { name: 'refused', shape: { kind: 'bool' } },
     { name: 'needsDisks', shape: { kind: 'bool' } },
@@ -384,23 +364,20 @@ const Ring$ = maker<Ring>('rep', 'seq')
 const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
 const CibSupplied$ = maker<ControllerMessage>('kind', 'ring', 'configuration')
 const Announce$ = maker<Announce>('kind', 'word')
-const SpaceReport$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id', 'enough')
 const Loaded$ = maker<Loaded>('kind', 'cluster')
 const Revision$ = maker<Revision>('ring', 'epoch')
 const HasDigest$ = maker<ControllerMessage>('kind', 'ring', 'digest')
 const RevisionOffer$ = maker<ControllerMessage>('kind', 'ring', 'revision', 'served', 'protocol')
 const Offer$ = maker<Offer>('revision', 'served', 'protocol')
-const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
+const ProtocolAgreed$ = maker<ProtocolAgreed>('kind')
 const CibSync$ = maker<ControllerMessage>('kind', 'ring', 'configuration')
 const InForce$ = maker<InForce>('kind', 'ring', 'revision')
 const Drain$ = maker<Drain>('kind')
 const RequestAnswered$ = maker<RequestAnswered>('kind', 'id', 'done')
 const Pending$ = maker<Pending>(
   'order',
-  'base',
   'waiting',
   'revision',
-  'unchecked',
   'repeated',
   'refused',
   'needsDisks',
@@ -410,10 +387,8 @@ const Pending$ = maker<Pending>(
 const DiskState$ = maker<ControllerMessage>('kind', 'ring', 'condition')
 const Unchanged$ = maker<Content>('kind')
 const NoSpace$ = maker<NoSpace>('kind', 'id', 'node', 'refused')
-const CheckStored$ = maker<CheckStored>('kind', 'request')
-const NotStored$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id')
 const RequestStored$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id')
-const Applied$ = maker<ControllerMessage>('kind', 'asker', 'id')
+const NotStored$ = maker<ControllerMessage>('kind', 'ring', 'asker', 'id')
 const SaveHome$ = maker<SaveHome>('kind', 'home')
 const SaveKeptNames$ = maker<SaveKeptNames>('kind', 'kept')
 const Naming$ = maker<Naming>('file', 'witnessed', 'established')
@@ -427,28 +402,23 @@ const SaveCommitState$ = maker<SaveCommitState>('kind', 'commit')
 const UncommittedInUse$ = maker<ControllerMessage>('kind', 'ring')
 const CommitOffer$ = maker<ControllerMessage>('kind', 'ring', 'commit')
 const RevisionStored$ = maker<ControllerMessage>('kind', 'ring', 'revision')
+const Applied$ = maker<ControllerMessage>('kind', 'asker', 'id')
 const Uncommitted$ = maker<Uncommitted>('request', 'revision')
+const CheckStored$ = maker<CheckStored>('kind', 'request')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const ConflictReport$ = maker<ControllerMessage>('kind', 'revisions')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
-const DiskReport$ = maker<ControllerMessage>('kind', 'ring', 'full')
-const SpaceWanted$ = maker<ControllerMessage>('kind', 'ring', 'id', 'bytes')
-const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
-const CheckSpace$ = maker<CheckSpace>('kind', 'request', 'bytes')
 const Stored$ = maker<Stored>('current', 'discarded')
 const SaveCib$ = maker<SaveCib>('kind', 'stored')
 const RequestSubmitted$ = maker<ControllerMessage>('kind', 'id', 'order', 'base')
 const ApplyRequest$ = maker<ApplyRequest>('kind', 'order', 'from')
+const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
 const Stale$ = maker<Stale>('kind', 'id')
 const Acknowledged$ = maker<Acknowledged>('kind', 'revision', 'unstored')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
 const Provenance$ = maker<Provenance>('cluster', 'holding', 'fit', 'firstCib', 'nodes')
-
-const DiskCondition$Full$Failing = setOf<DiskCondition>(['Full', 'Failing'])
-
-export { isPerishable } from '../cluster/messages.ts'
 
 export const mostDiscarded: number = 8
 
@@ -461,17 +431,17 @@ export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. */
+/** The CIB with the standby settings of `Configuration.standby` applied. */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '111:13')
+    const h = valueAt(cluster.hosts, n, '106:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '112:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '107:5'), {
             permanent: concat(
               List.of<NameValueSet>(
                 NameValueSet$({
@@ -479,24 +449,15 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '113:84').permanent,
+              itemAt(cluster.cib.nodes, h, '108:84').permanent,
             ),
           }),
-          '112:5',
+          '107:5',
         ),
       }),
     })
   }
   return cluster
-}
-
-/** The nodes that the CIB itself puts in standby. */
-export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
-  return setOf<NodeId>(
-    pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '123:28').permanent, emptyContext), 'standby', false)
-    ).map(([n, h]) => n),
-  )
 }
 
 /** The resources whose parameters differ between two configurations. */
@@ -615,11 +576,11 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 75, column: 8, text: 'recordedNames != {}' },
-  /* 1 */ { kind: 'assign', file, line: 77, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
-  /* 2 */ { kind: 'assign', file, line: 78, column: 32, text: 'recordedCommit := commit', field: 'recordedCommit' },
-  /* 3 */ { kind: 'assign', file, line: 79, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
-  /* 4 */ { kind: 'assign', file, line: 80, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'if', file, line: 74, column: 8, text: 'recordedNames != {}' },
+  /* 1 */ { kind: 'assign', file, line: 76, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
+  /* 2 */ { kind: 'assign', file, line: 77, column: 32, text: 'recordedCommit := Some(commit)', field: 'recordedCommit' },
+  /* 3 */ { kind: 'assign', file, line: 78, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 4 */ { kind: 'assign', file, line: 79, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -668,12 +629,6 @@ export interface ReplicatorConfig {
    * ring id, so that two different configurations have the same revision.
    */
   readonly comparesDigests: boolean
-  /** Whether the runtime answers `CheckSpace` and `CheckStored`. Without that, every save succeeds. */
-  readonly checksStorage: boolean
-  /** Whether `cluster/replication/commits` applies. Without it, every stored change counts as committed. */
-  readonly tracksCommits: boolean
-  /** Whether `cluster/replication/slow-saves` applies. */
-  readonly awaitsSaves: boolean
   /** The newest version of the controllers' protocol that this node has. */
   readonly protocol: number
 }
@@ -717,7 +672,7 @@ export interface ReplicatorState {
   readonly namings: SortedMap<NodeId, Naming>
   readonly folders: SortedMap<NodeId, Provenance>
   readonly revisions: SortedMap<NodeId, Revision>
-  /** The agreed names. There are none on a ring of an earlier protocol. */
+  /** The agreed names. There are none unless all members have introduced themselves. */
   readonly names: SortedMap<NodeId, NodeName>
   /** The members that the CIB must have. With a dynamic nodelist, `cluster/nodelist` adds them instead. */
   readonly joining: SortedSet<NodeId>
@@ -733,8 +688,8 @@ export interface ReplicatorState {
   readonly commitOffers: SortedMap<NodeId, CommitState>
   /** The members that have sent `UncommittedInUse`. */
   readonly inUse: SortedSet<NodeId>
-  /** This ring has chosen its configuration, and all its members track commits. */
-  readonly committing: boolean
+  /** This ring has chosen its configuration. */
+  readonly hasChosen: boolean
   /** The revision that this node has last multicast on this ring, and those that have been delivered. */
   readonly reportedRevision: Revision | null
   readonly storedRevisions: SortedMap<NodeId, Revision>
@@ -742,10 +697,6 @@ export interface ReplicatorState {
   /** What waits for a save on this ring, oldest first. */
   readonly unsavedRevisions: List<Revision>
   readonly unsavedRevocations: List<RequestKey>
-  /** What this node has last reported by `DiskReport`. */
-  readonly diskFull: boolean
-  /** The members that have reported a full or failing disk on this ring. */
-  readonly fullDisks: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -788,14 +739,12 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     commitState: null,
     commitOffers: emptyMap<NodeId, CommitState>(),
     inUse: emptySet<NodeId>(),
-    committing: false,
+    hasChosen: false,
     reportedRevision: null,
     storedRevisions: emptyMap<NodeId, Revision>(),
     uncommitted: List.of<Uncommitted>(),
     unsavedRevisions: List.of<Revision>(),
     unsavedRevocations: List.of<RequestKey>(),
-    diskFull: false,
-    fullDisks: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -835,14 +784,12 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     commitState: state.commitState,
     commitOffers: state.commitOffers,
     inUse: state.inUse,
-    committing: state.committing,
+    hasChosen: state.hasChosen,
     reportedRevision: state.reportedRevision,
     storedRevisions: state.storedRevisions,
     uncommitted: state.uncommitted,
     unsavedRevisions: state.unsavedRevisions,
     unsavedRevocations: state.unsavedRevocations,
-    diskFull: state.diskFull,
-    fullDisks: state.fullDisks,
     armed: state.armed,
   }
 }
@@ -873,13 +820,32 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('SupplyCib', () => (x, { body }) => onSupplyCib(x, body as SupplyCib))
     .with('CommitStateLoaded', () => (x, { body }) => onCommitStateLoaded(x, body as CommitStateLoaded))
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
-    .with('SpaceChecked', () => (x, { body }) => onSpaceChecked(x, body as SpaceChecked))
     .with('CibLoaded', () => (x, { body }) => onCibLoaded(x, body as CibLoaded))
     .with('FirstCib', () => (x, { body }) => onFirstCib(x, body as FirstCib))
     .with('Transitional', () => x => onTransitional(x))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
-    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
+    .with('Announced', () => onlyFor(
+      'word',
+      [
+        'HasDigest',
+        'Offers',
+        'Introduction',
+        'Hands',
+        'CibSupplied',
+        'CommitOffer',
+        'UncommittedInUse',
+        'RevisionStored',
+        'KeepsAside',
+        'Asked',
+        'Applied',
+        'RequestStored',
+        'NotStored',
+        'DiskState',
+      ],
+      'the message is for another machine, or from an earlier ring',
+      (x, { body }) => onAnnounced(x, body as Announced),
+    ))
     .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
     .with('Ask', () => (x, { body }) => onSubmitRequest(x, body as SubmitRequest))
     .with('Withdraw', () => (x, { body }) => onWithdraw(x, body as Withdraw))
@@ -889,52 +855,52 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 
 /** spec/cluster/replication/storage.mu */
 function onVotesCounted(x: ReplicatorWork, { tally }: VotesCounted): void {
-  const { config, state } = x
-  // no request depends on it
-  if (!x.asked(130, config.tracksCommits && !same(tally, state.ringVotes))) return x.refuse(130)
-  state.ringVotes = x.wrote(131, tally)
+  const { state } = x
+  if (!x.asked(107, !same(tally, state.ringVotes))) return x.refuse(107) // no request depends on it
+  state.ringVotes = x.wrote(108, tally)
   recountDisks(x)
 }
 
 /** spec/cluster/replication/storage.mu */
 function onDiskChanged(x: ReplicatorWork, { full, failing, slow }: DiskChanged): void {
-  const { config, state } = x
+  const { state } = x
   const now: DiskCondition = (failing ? 'Failing' : full ? 'Full' : slow ? 'Slow' : 'Healthy') as DiskCondition
-  if (!x.asked(132, now !== state.diskCondition)) return x.refuse(132) // the value is unchanged
-  state.diskCondition = x.wrote(133, now)
-  if (x.asked(134, size(state.replicas) !== 0)) {
+  if (!x.asked(109, now !== state.diskCondition)) return x.refuse(109) // the value is unchanged
+  state.diskCondition = x.wrote(110, now)
+  if (x.asked(111, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(135, config.awaitsSaves && !full && state.phase === 'Accepting')) {
+  if (x.asked(112, !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
 
-/** spec/cluster/replication/storage.mu */
+/**
+ * Confirms a change to its sender when the present configuration is on disk.
+ * (spec/cluster/replication/storage.mu)
+ */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(136, same(request.ring, state.synced))) return x.refuse(136) // the input is from an earlier ring
+  if (!x.asked(113, same(request.ring, state.synced))) return x.refuse(113) // the input is from an earlier ring
   reportStored(x, request, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(137, stored)
+  state.home = x.wrote(114, stored)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(138, kept)
+  state.keptNames = x.wrote(115, kept)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
-  const { config, state } = x
-  if (x.asked(139, state.description !== null || config.tracksCommits)) {
-    state.hasQuorum = x.wrote(140, quorate)
-  }
+  const { state } = x
+  state.hasQuorum = x.wrote(116, quorate)
   recordUse(x)
 }
 
@@ -942,7 +908,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    141,
+    117,
     state.description === null &&
       state.home === null &&
       state.commitState === null &&
@@ -951,21 +917,21 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(142, now)
+  state.description = x.wrote(118, now)
   keepNames(
     x,
     keepPairs(
       keepKeys(state.keptNames, keysOf(now.file.names)),
-      (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:79:79').name === name2,
+      (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:78:79').name === name2,
     ),
   )
-  if (x.asked(143, state.established)) {
+  if (x.asked(119, state.established)) {
     recordHome(x)
   }
   if (x.asked(
-    144,
+    120,
     has(state.namings, self) &&
-      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:81:28').file, ownFile(x, now)),
+      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:80:28').file, ownFile(x, now)),
   )) {
     introduce(x)
   }
@@ -974,11 +940,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu */
 function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
   const { state } = x
-  if (!x.asked(145, state.description !== null)) return x.refuse(145) // names are taken as given
-  state.witnessed = x.wrote(146, keepKeys(state.witnessed, roster.active))
+  if (!x.asked(121, state.description !== null)) return x.refuse(121) // names are taken as given
+  state.witnessed = x.wrote(122, keepKeys(state.witnessed, roster.active))
   // the cluster is starting, or its home is recorded
-  if (!x.asked(147, roster.quorate && roster.started && !state.established)) return x.refuse(147)
-  state.established = x.wrote(148, true)
+  if (!x.asked(123, roster.quorate && roster.started && !state.established)) return x.refuse(123)
+  state.established = x.wrote(124, true)
   recordHome(x)
 }
 
@@ -986,7 +952,7 @@ function onRosterChanged(x: ReplicatorWork, { roster }: RosterChanged): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(149, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(149)
+  if (!x.asked(125, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(125)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -1006,9 +972,9 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  * (spec/cluster/replication/commits.mu)
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
-  const { config, state } = x
-  if (x.asked(150, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(151, alter(commit, { restored: config.awaitsSaves }))
+  const { state } = x
+  if (x.asked(126, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(127, alter(commit, { restored: true }))
   }
 }
 
@@ -1016,12 +982,12 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(152, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(152)
+  if (!x.asked(128, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(128)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(153, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(154, drop(state.unsavedRevocations, 1))
+      if (x.asked(129, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(130, drop(state.unsavedRevocations, 1))
         reportStored(x, request, stored)
         break matched
       }
@@ -1033,9 +999,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(155, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(156, drop(state.unsavedRevisions, 1))
-        if (x.asked(157, stored)) {
+      if (x.asked(131, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(132, drop(state.unsavedRevisions, 1))
+        if (x.asked(133, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1049,29 +1015,21 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   }
 }
 
-/** spec/cluster/older-protocols/space-checks.mu */
-function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): void {
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: SpaceReport$({ kind: 'SpaceReport', ring: request.ring, asker: request.asker, id: request.id, enough }),
-  }))
-}
-
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(158, stored !== null)) return x.refuse(158) // no CIB is stored, so the initial one applies
+  if (!x.asked(134, stored !== null)) return x.refuse(134) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(159, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(160, stored.discarded)
+    state.loaded = x.wrote(135, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(136, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(161, size(state.loaded) === 0)) return x.refuse(161) // a stored CIB was loaded
+  if (!x.asked(137, size(state.loaded) === 0)) return x.refuse(137) // a stored CIB was loaded
   state.loaded = x.wrote(
-    162,
+    138,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1086,33 +1044,31 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 }
 
 function onTransitional(x: ReplicatorWork): void {
-  x.become(163, 'Syncing')
+  x.become(139, 'Syncing')
 }
 
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(164, 'Syncing')
-  state.synced = x.wrote(165, ring)
-  state.replicas = x.wrote(166, members)
-  state.offers = x.wrote(167, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(168, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(169, emptyMap<NodeId, List<Revision>>())
-  state.sickDisks = x.wrote(170, emptyMap<NodeId, DiskCondition>())
-  state.fullDisks = x.wrote(171, emptySet<NodeId>())
+  x.become(140, 'Syncing')
+  state.synced = x.wrote(141, ring)
+  state.replicas = x.wrote(142, members)
+  state.offers = x.wrote(143, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(144, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(145, emptyMap<NodeId, List<Revision>>())
+  state.sickDisks = x.wrote(146, emptyMap<NodeId, DiskCondition>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(172, isPerishable(p.order))) {
+    if (x.asked(147, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        173,
+        148,
         put(
           state.pending,
           id,
           alter(p, {
             waiting: null,
-            unchecked: emptySet<NodeId>(),
             repeated: p.order.kind === 'Revise',
             storedBy: emptySet<NodeId>(),
             unable: emptySet<NodeId>(),
@@ -1125,11 +1081,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(174, same(ring, state.synced))) return x.refuse(174) // the input is from an earlier ring
-  if (x.asked(175, state.diskCondition !== 'Healthy')) {
+  if (!x.asked(149, same(ring, state.synced))) return x.refuse(149) // the input is from an earlier ring
+  if (x.asked(150, state.diskCondition !== 'Healthy')) {
     reportDisk(x)
   }
-  if (x.asked(176, config.comparesDigests)) {
+  if (x.asked(151, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1154,55 +1110,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(177, same(ring, state.synced))) {
-        state.digests = x.wrote(178, put(state.digests, from2, digest))
+      if (x.asked(152, same(ring, state.synced))) {
+        state.digests = x.wrote(153, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(179, same(ring2, state.synced))) {
+      if (x.asked(154, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          180,
+          155,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(181, subset(state.replicas, keysOf(state.offers)))) return x.refuse(181)
-        state.protocol = x.wrote(182, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '267:21'))
+        if (!x.asked(156, subset(state.replicas, keysOf(state.offers)))) return x.refuse(156)
+        state.protocol = x.wrote(157, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '245:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(183, state.protocol >= oldestProtocol)) return x.refuse(183)
-        x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
+        if (!x.asked(158, state.protocol >= oldestProtocol)) return x.refuse(158)
+        x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
         const admitted = admitMembers(x)
-        if (x.asked(184, admitted && allHaveIt(x))) {
+        if (x.asked(159, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), false)
-        } else if (x.asked(185, admitted && self === newest(x))) {
+        } else if (x.asked(160, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: CibSync$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(186, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(161, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(187, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(162, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(188, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(163, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(189, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(190, false)
+      if (x.asked(164, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(165, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, isForeignTo(x, from2))
         break matched
@@ -1210,67 +1166,67 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring6, commit: theirs3 } = msg
-      if (x.asked(191, same(ring6, state.synced))) {
-        state.commitOffers = x.wrote(192, put(state.commitOffers, from2, theirs3))
+      if (x.asked(166, same(ring6, state.synced))) {
+        state.commitOffers = x.wrote(167, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'UncommittedInUse') {
       const { ring: ring7 } = msg
-      if (x.asked(193, same(ring7, state.synced))) {
-        state.inUse = x.wrote(194, union(state.inUse, setOf<NodeId>([from2])))
+      if (x.asked(168, same(ring7, state.synced))) {
+        state.inUse = x.wrote(169, union(state.inUse, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring8, revision: theirs4 } = msg
-      if (x.asked(195, same(ring8, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(170, same(ring8, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(196, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(171, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
-      const { id, order, base } = msg
-      if (x.asked(197, state.phase === 'Accepting')) {
-        apply(x, id, order, base, from2)
+      const { id, order } = msg
+      if (x.asked(172, state.phase === 'Accepting')) {
+        apply(x, id, order, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(198, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(173, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'RequestStored') {
       const { ring: ring9, asker: asker2, id: id3 } = msg
-      if (x.asked(199, isOwnRequest(x, ring9, asker2, id3))) {
+      if (x.asked(174, isOwnRequest(x, ring9, asker2, id3))) {
         countDisk(x, id3, from2, true)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring10, asker: asker3, id: id4 } = msg
-      if (x.asked(200, isOwnRequest(x, ring10, asker3, id4))) {
+      if (x.asked(175, isOwnRequest(x, ring10, asker3, id4))) {
         countDisk(x, id4, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskState') {
       const { ring: ring11, condition } = msg
-      if (x.asked(201, same(ring11, state.synced))) {
+      if (x.asked(176, same(ring11, state.synced))) {
         noteDisk(x, from2, condition)
         break matched
       }
     }
     {
-      receiveOfSpace(x, msg, from2)
+      x.ignore('the message is for another machine, or from an earlier ring')
       break matched
     }
   }
@@ -1279,16 +1235,16 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 /** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(202, state.phase === 'Syncing')) {
+  if (x.asked(177, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(203, 'Accepting')
-  state.writable = x.wrote(204, quorate)
-  if (!x.asked(205, quorate)) return x.refuse(205) // nothing changes without quorum
-  state.served = x.wrote(206, true)
-  if (x.asked(207, revision(x).ring.seq === 0)) {
+  x.become(178, 'Accepting')
+  state.writable = x.wrote(179, quorate)
+  if (!x.asked(180, quorate)) return x.refuse(180) // nothing changes without quorum
+  state.served = x.wrote(181, true)
+  if (x.asked(182, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -1302,25 +1258,23 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
 
 function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void {
   const { state } = x
-  if (!x.asked(208, !has(keysOf(state.pending), id))) return x.refuse(208) // the request is already pending
-  if (x.asked(209, state.wantsCib && same(order, RequestShutdown$({ kind: 'Retire' })))) {
+  if (!x.asked(183, !has(keysOf(state.pending), id))) return x.refuse(183) // the request is already pending
+  if (x.asked(184, state.wantsCib && same(order, RequestShutdown$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  if (x.asked(210, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(185, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(RequestAnswered$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    211,
+    186,
     put(
       state.pending,
       id,
       Pending$({
         order,
-        base: revision(x).epoch,
         waiting: null,
         revision: null,
-        unchecked: emptySet<NodeId>(),
         repeated: false,
         refused: false,
         needsDisks: false,
@@ -1329,16 +1283,16 @@ function onSubmitRequest(x: ReplicatorWork, { id, order }: SubmitRequest): void 
       }),
     ),
   )
-  if (x.asked(212, state.phase === 'Accepting')) {
+  if (x.asked(187, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(213, isPerishable(order))) {
+  } else if (x.asked(188, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(214, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(189, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. */
@@ -1356,7 +1310,6 @@ function reportDisk(x: ReplicatorWork): void {
     kind: 'Announce',
     word: DiskState$({ kind: 'DiskState', ring: state.synced, condition: state.diskCondition }),
   }))
-  reportFullDisk(x)
 }
 
 /** spec/cluster/replication/storage.mu */
@@ -1374,7 +1327,7 @@ function noteDisk(x: ReplicatorWork, member: NodeId, condition: DiskCondition): 
 /** spec/cluster/replication/storage.mu */
 function recountDisks(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(1, state.phase === 'Accepting' && countsDisks(x))) return // no request waits for a quorum of disks
+  if (!x.asked(1, state.phase === 'Accepting')) return // no request waits for a quorum of disks
   commitStored(x)
   for (const id of keysOf(state.pending).items) {
     answerIfDone(x, id)
@@ -1387,22 +1340,15 @@ function submit(x: ReplicatorWork, id: number): void {
   const failing = setOf<NodeId>(
     pairs(state.sickDisks).filter(([n, condition]) => condition === 'Failing').map(([n, condition]) => n),
   )
-  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:108:11').order
+  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:94:11').order
   matched: {
     if (it.kind === 'Revise') {
       const { edit } = it
-      if (x.asked(2, !same(edit.content, Unchanged$({ kind: 'Unchanged' })) && !countsDisks(x))) {
-        askForSpace(x, id, edit)
-        break matched
-      }
-    }
-    if (it.kind === 'Revise') {
-      const { edit: edit2 } = it
       if (x.asked(
-        3,
-        !same(edit2.content, Unchanged$({ kind: 'Unchanged' })) && !isQuorum(x, without(state.replicas, failing)),
+        2,
+        !same(edit.content, Unchanged$({ kind: 'Unchanged' })) && !isQuorum(x, without(state.replicas, failing)),
       )) {
-        refuseForSpace(x, id, min(failing, 'spec/cluster/replication/storage.mu:112:9'))
+        refuseForSpace(x, id, min(failing, 'spec/cluster/replication/storage.mu:97:9'))
         break matched
       }
     }
@@ -1416,7 +1362,7 @@ function submit(x: ReplicatorWork, id: number): void {
 /** An earlier ring may have applied a repeated edit. (spec/cluster/replication/storage.mu) */
 function refuseForSpace(x: ReplicatorWork, id: number, node: NodeId): void {
   const { state } = x
-  failForSpace(x, id, node, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:118:76').repeated)
+  failForSpace(x, id, node, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:103:76').repeated)
 }
 
 /** spec/cluster/replication/storage.mu */
@@ -1425,44 +1371,29 @@ function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: bool
   answer(x, id, false)
 }
 
-/**
- * Confirms a change to its sender when the present configuration is on disk.
- * (spec/cluster/replication/storage.mu)
- */
-function reportWhenStored(x: ReplicatorWork, request: RequestKey): void {
-  const { config } = x
-  if (x.asked(4, config.checksStorage)) {
-    x.emit(CheckStored$({ kind: 'CheckStored', request }))
-  } else {
-    reportStored(x, request, true)
-  }
-}
-
 /** spec/cluster/replication/storage.mu */
 function reportStored(x: ReplicatorWork, request: RequestKey, stored: boolean): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: !stored
-      ? NotStored$({ kind: 'NotStored', ring: state.synced, asker: request.asker, id: request.id })
-      : countsDisks(x)
-          ? RequestStored$({ kind: 'RequestStored', ring: state.synced, asker: request.asker, id: request.id })
-          : Applied$({ kind: 'Applied', asker: request.asker, id: request.id }),
+    word: stored
+      ? RequestStored$({ kind: 'RequestStored', ring: state.synced, asker: request.asker, id: request.id })
+      : NotStored$({ kind: 'NotStored', ring: state.synced, asker: request.asker, id: request.id }),
   }))
 }
 
 /** Counts a member's `RequestStored` or `NotStored`. (spec/cluster/replication/storage.mu) */
 function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolean): void {
   const { state } = x
-  if (x.asked(5, stored)) {
+  if (x.asked(3, stored)) {
     state.pending = x.wrote(
-      6,
+      4,
       put(
         state.pending,
         id,
-        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:143:7'), {
+        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:124:7'), {
           storedBy: union(
-            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:143:31').storedBy,
+            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:124:31').storedBy,
             setOf<NodeId>([member]),
           ),
         }),
@@ -1470,13 +1401,13 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
     )
   } else {
     state.pending = x.wrote(
-      7,
+      5,
       put(
         state.pending,
         id,
-        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:145:7'), {
+        alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:126:7'), {
           unable: union(
-            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:145:29').unable,
+            valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:126:29').unable,
             setOf<NodeId>([member]),
           ),
         }),
@@ -1484,10 +1415,10 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
     )
   }
   if (x.asked(
-    8,
+    6,
     isQuorum(
       x,
-      without(state.replicas, valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:147:28').unable),
+      without(state.replicas, valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:128:28').unable),
     ),
   )) {
     answerIfDone(x, id)
@@ -1499,11 +1430,11 @@ function countDisk(x: ReplicatorWork, id: number, member: NodeId, stored: boolea
 /** spec/cluster/replication/introductions.mu */
 function recordHome(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(9, state.description !== null)) return // the value is unchanged
+  if (!x.asked(7, state.description !== null)) return // the value is unchanged
   const own = state.description
   if (own !== null) {
-    if (!x.asked(10, !same(state.home, own.home))) return // the value is unchanged
-    state.home = x.wrote(11, own.home)
+    if (!x.asked(8, !same(state.home, own.home))) return // the value is unchanged
+    state.home = x.wrote(9, own.home)
     x.emit(SaveHome$({ kind: 'SaveHome', home: own.home }))
   } else {}
 }
@@ -1511,18 +1442,18 @@ function recordHome(x: ReplicatorWork): void {
 /** spec/cluster/replication/introductions.mu */
 function keepNames(x: ReplicatorWork, now: SortedMap<NodeId, string>): void {
   const { state } = x
-  if (!x.asked(12, !same(now, state.keptNames))) return // the value is unchanged
-  state.keptNames = x.wrote(13, now)
+  if (!x.asked(10, !same(now, state.keptNames))) return // the value is unchanged
+  state.keptNames = x.wrote(11, now)
   x.emit(SaveKeptNames$({ kind: 'SaveKeptNames', kept: now }))
 }
 
 /**
- * A ring of an earlier protocol keeps every name of its CIB. A later one keeps only those that its members have brought.
+ * A ring that agrees on names keeps only those that its members have brought. Any other keeps every name of its CIB.
  * (spec/cluster/replication/introductions.mu)
  */
 function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(14, state.description !== null)) return // names are taken as given
+  if (!x.asked(12, state.description !== null)) return // names are taken as given
   const own = state.description
   if (own !== null) {
     const differing = renamable(mappingOf(cluster), own.file.names)
@@ -1532,8 +1463,8 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
         ? differing
         : keepPairs(
             keepKeys(differing, keysOf(state.names)),
-            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:106:67').unnamed &&
-              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:106:88').name === name2,
+            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:105:67').unnamed &&
+              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:105:88').name === name2,
           ),
     )
   } else {}
@@ -1542,18 +1473,18 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
 /** spec/cluster/replication/introductions.mu */
 function forgetIntroductions(x: ReplicatorWork): void {
   const { state } = x
-  state.namings = x.wrote(15, emptyMap<NodeId, Naming>())
-  state.folders = x.wrote(16, emptyMap<NodeId, Provenance>())
-  state.revisions = x.wrote(17, emptyMap<NodeId, Revision>())
-  state.names = x.wrote(18, emptyMap<NodeId, NodeName>())
-  state.outsiders = x.wrote(19, emptySet<NodeId>())
-  state.wantsCib = x.wrote(20, false)
+  state.namings = x.wrote(13, emptyMap<NodeId, Naming>())
+  state.folders = x.wrote(14, emptyMap<NodeId, Provenance>())
+  state.revisions = x.wrote(15, emptyMap<NodeId, Revision>())
+  state.names = x.wrote(16, emptyMap<NodeId, NodeName>())
+  state.outsiders = x.wrote(17, emptySet<NodeId>())
+  state.wantsCib = x.wrote(18, false)
 }
 
 /** spec/cluster/replication/introductions.mu */
 function introduce(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(21, state.description !== null)) return // names are taken as given
+  if (!x.asked(19, state.description !== null)) return // names are taken as given
   const own = state.description
   if (own !== null) {
     const naming = Naming$({ file: ownFile(x, own), witnessed: state.witnessed, established: state.established })
@@ -1582,15 +1513,15 @@ function noteIntroduction(
   theirs: Revision,
 ): void {
   const { state } = x
-  state.namings = x.wrote(22, put(state.namings, member, naming))
-  if (x.asked(23, !has(state.folders, member))) {
-    state.folders = x.wrote(24, put(state.folders, member, folder))
-    state.revisions = x.wrote(25, put(state.revisions, member, theirs))
+  state.namings = x.wrote(20, put(state.namings, member, naming))
+  if (x.asked(21, !has(state.folders, member))) {
+    state.folders = x.wrote(22, put(state.folders, member, folder))
+    state.revisions = x.wrote(23, put(state.revisions, member, theirs))
   }
   // the CIB cannot change now
-  if (!x.asked(26, state.phase === 'Accepting' && state.writable && identifies(x))) return
+  if (!x.asked(24, state.phase === 'Accepting' && state.writable && identifies(x))) return
   agreeOnNames(x, configuration(x).cluster)
-  if (x.asked(27, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
+  if (x.asked(25, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
     reviseCorrected(x, configuration(x))
   }
 }
@@ -1601,10 +1532,10 @@ function noteIntroduction(
  */
 function admitMembers(x: ReplicatorWork): boolean {
   const { self, state } = x
-  if (x.asked(28, !identifies(x))) {
-    state.witnessed = x.wrote(29, dropKeys(state.witnessed, state.replicas))
+  if (x.asked(26, !identifies(x))) {
+    state.witnessed = x.wrote(27, dropKeys(state.witnessed, state.replicas))
     state.wantsCib = x.wrote(
-      30,
+      28,
       state.folders.values.some(one => one.holding === 'LostCib' || hasMoved(one)) &&
         state.offers.values.every(offer => offer.revision.ring.seq === 0),
     )
@@ -1613,23 +1544,23 @@ function admitMembers(x: ReplicatorWork): boolean {
     for (const [node, why] of pairs(rejected)) {
       x.emit(TurnedAway$({ kind: 'TurnedAway', node, why }))
     }
-    if (x.asked(31, has(rejected, self))) {
+    if (x.asked(29, has(rejected, self))) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
-    if (x.asked(32, size(rejected) !== 0)) {
+    if (x.asked(30, size(rejected) !== 0)) {
       return false
     }
-    state.witnessed = x.wrote(33, withAllKept(x, allWitnessed(state.namings)))
+    state.witnessed = x.wrote(31, withAllKept(x, allWitnessed(state.namings)))
     const listed = max(
       new List<number>(
         state.namings.values.map(
           m => size(new List<NodeId>(pairs(m.file.names).filter(([n, one2]) => !one2.satellite).map(([n, one2]) => n)))
         ),
       ),
-      'spec/cluster/replication/introductions.mu:171:20',
+      'spec/cluster/replication/introductions.mu:170:20',
     )
     state.outsiders = x.wrote(
-      34,
+      32,
       without(
         state.replicas,
         rightful(
@@ -1640,17 +1571,17 @@ function admitMembers(x: ReplicatorWork): boolean {
       ),
     )
     state.offers = x.wrote(
-      35,
+      33,
       mapValues(
         state.offers,
         (offer2, n3) => alter(offer2, {
-          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:173:45'),
+          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:172:45'),
         }),
       ),
     )
-    state.wantsCib = x.wrote(36, same(state.outsiders, state.replicas))
+    state.wantsCib = x.wrote(34, same(state.outsiders, state.replicas))
   }
-  if (x.asked(37, state.wantsCib)) {
+  if (x.asked(35, state.wantsCib)) {
     x.emit(CibWanted$({ kind: 'CibWanted' }))
   }
   return !state.wantsCib
@@ -1670,15 +1601,15 @@ function setAside(x: ReplicatorWork): void {
 /** spec/cluster/replication/introductions.mu */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(38, identifies(x))) return // the ring takes the CIB's names as given
+  if (!x.asked(36, identifies(x))) return // the ring takes the CIB's names as given
   state.names = x.wrote(
-    39,
+    37,
     withAllKept(
       x,
       agreedNames(state.witnessed, new List<NodelistFile>(state.namings.values.map(m => m.file)), mappingOf(cluster)),
     ),
   )
-  state.joining = x.wrote(40, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
+  state.joining = x.wrote(38, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
 /** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu) */
@@ -1686,7 +1617,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
   noteKeptNames(x, now.cluster)
-  if (x.asked(41, !same(now, given2))) {
+  if (x.asked(39, !same(now, given2))) {
     const before2 = namesIn(given2.cluster)
     const after = namesIn(now.cluster)
     x.emit(NodesCorrected$({
@@ -1718,39 +1649,38 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
-  if (!x.asked(42, !same(now, configuration(x)))) return // the stored CIB is right
+  if (!x.asked(40, !same(now, configuration(x)))) return // the stored CIB is right
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
 
 /** spec/cluster/replication/commits.mu */
-function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
+function storeCommitState(x: ReplicatorWork, now: CommitState): void {
   const { state } = x
-  if (!x.asked(43, !same(now, state.commitState))) return // the value is unchanged
-  state.commitState = x.wrote(44, now)
+  if (!x.asked(41, !same(now, state.commitState))) return // the value is unchanged
+  state.commitState = x.wrote(42, now)
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
 /** spec/cluster/replication/commits.mu */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
-  state.commitOffers = x.wrote(45, emptyMap<NodeId, CommitState>())
-  state.inUse = x.wrote(46, emptySet<NodeId>())
-  state.committing = x.wrote(47, false)
-  state.reportedRevision = x.wrote(48, null)
-  state.storedRevisions = x.wrote(49, emptyMap<NodeId, Revision>())
-  state.uncommitted = x.wrote(50, List.of<Uncommitted>())
-  state.unsavedRevisions = x.wrote(51, List.of<Revision>())
-  state.unsavedRevocations = x.wrote(52, List.of<RequestKey>())
+  state.commitOffers = x.wrote(43, emptyMap<NodeId, CommitState>())
+  state.inUse = x.wrote(44, emptySet<NodeId>())
+  state.hasChosen = x.wrote(45, false)
+  state.reportedRevision = x.wrote(46, null)
+  state.storedRevisions = x.wrote(47, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(48, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(49, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(50, List.of<RequestKey>())
 }
 
-/** Earlier releases cannot decode these messages, and drop them. (spec/cluster/replication/commits.mu) */
+/** spec/cluster/replication/commits.mu */
 function offerCommitState(x: ReplicatorWork): void {
-  const { config, state } = x
-  if (!x.asked(53, config.tracksCommits)) return // every stored change counts as committed
+  const { state } = x
   const own = ownCommitState(x)
   if (x.asked(
-    54,
+    51,
     own.revision.epoch > 0 &&
       configuration(x).lineage.items.some(r => older(own.committed, r) && r.ring.seq < own.usedOn),
   )) {
@@ -1765,20 +1695,18 @@ function offerCommitState(x: ReplicatorWork): void {
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.committing = x.wrote(55, allTrackCommits(x))
+  state.hasChosen = x.wrote(52, true)
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(56, !state.committing)) {
-    storeCommitState(x, null)
-  } else if (x.asked(57, size(holders) === 0)) {
+  if (x.asked(53, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:129:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:130:17'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:121:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:122:17'),
       restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of dropKeys(dropKeys(state.commitOffers, state.outsiders), fencedRivals(x)).values) {
-      if (x.asked(58, older(merged.committed, one4.committed))) {
+      if (x.asked(54, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
     }
@@ -1794,7 +1722,7 @@ function adoptCommitState(x: ReplicatorWork): void {
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
-  if (x.asked(59, state.committing && state.hasQuorum)) {
+  if (x.asked(55, state.hasChosen && state.hasQuorum)) {
     const restored = ownCommitState(x).restored && !subset(ringNodesOf(configuration(x).cluster), state.replicas)
     storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored }))
   }
@@ -1802,23 +1730,19 @@ function recordUse(x: ReplicatorWork): void {
 
 /** spec/cluster/replication/commits.mu */
 function reportRevision(x: ReplicatorWork): void {
-  const { config, state } = x
+  const { state } = x
   // the revision is committed or reported
-  if (!x.asked(60, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
-  if (!x.asked(61, state.writable)) return // nothing is committed without quorum
+  if (!x.asked(56, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(57, state.writable)) return // nothing is committed without quorum
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(62, revision(x))
-  if (x.asked(63, config.awaitsSaves)) {
-    awaitRevision(x)
-  } else {
-    announceStored(x, revision(x))
-  }
+  state.reportedRevision = x.wrote(58, revision(x))
+  awaitRevision(x)
 }
 
 /** spec/cluster/replication/commits.mu */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
-  if (x.asked(64, same(state.replicas, setOf<NodeId>([self])))) {
+  if (x.asked(59, same(state.replicas, setOf<NodeId>([self])))) {
     countStored(x, self, saved)
   } else {
     x.emit(Announce$({
@@ -1830,18 +1754,14 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 
 /** spec/cluster/replication/commits.mu */
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: ClusterRequest): void {
-  const { config, state } = x
-  if (x.asked(65, countsDisks(x) || !mustBeStored(x, order))) {
-    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
-  }
-  if (x.asked(66, changesConfiguration(order) && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(67, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
-    if (x.asked(68, config.awaitsSaves)) {
-      reportRevision(x)
-    }
-  } else if (x.asked(69, changesConfiguration(order))) {
-    reportWhenStored(x, request)
-  } else if (x.asked(70, revocationNeedsSave(x, order))) {
+  const { state } = x
+  x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
+  if (x.asked(60, order.kind === 'Revise' && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(61, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+    reportRevision(x)
+  } else if (x.asked(62, order.kind === 'Revise')) {
+    x.emit(CheckStored$({ kind: 'CheckStored', request }))
+  } else if (x.asked(63, revocationNeedsSave(x, order))) {
     awaitRevocation(x, request)
   }
 }
@@ -1849,7 +1769,7 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Clus
 /** spec/cluster/replication/commits.mu */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(71, put(state.storedRevisions, member, theirs))
+  state.storedRevisions = x.wrote(64, put(state.storedRevisions, member, theirs))
   commitStored(x)
 }
 
@@ -1862,19 +1782,19 @@ function commitStored(x: ReplicatorWork): void {
       r => [r.epoch, r.ring.seq],
     ),
   )
-  if (!x.asked(72, last(candidates) !== null)) return // too few disks have a new revision
+  if (!x.asked(65, last(candidates) !== null)) return // too few disks have a new revision
   const stored = last(candidates)
   if (stored !== null) {
     // too few disks have a new revision
-    if (!x.asked(73, state.writable && !older(stored, ownCommitState(x).committed))) return
+    if (!x.asked(66, state.writable && !older(stored, ownCommitState(x).committed))) return
     storeCommitState(x, alter(ownCommitState(x), { committed: stored }))
     for (const one of state.uncommitted.items) {
-      if (x.asked(74, !older(stored, one.revision))) {
-        reportWhenStored(x, one.request)
+      if (x.asked(67, !older(stored, one.revision))) {
+        x.emit(CheckStored$({ kind: 'CheckStored', request: one.request }))
       }
     }
     state.uncommitted = x.wrote(
-      75,
+      68,
       new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(stored, one2.revision))),
     )
   } else {}
@@ -1883,14 +1803,14 @@ function commitStored(x: ReplicatorWork): void {
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
-  state.unsavedRevisions = x.wrote(76, append(state.unsavedRevisions, revision(x)))
+  state.unsavedRevisions = x.wrote(69, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
 /** spec/cluster/replication/slow-saves.mu */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
-  state.unsavedRevocations = x.wrote(77, append(state.unsavedRevocations, request))
+  state.unsavedRevocations = x.wrote(70, append(state.unsavedRevocations, request))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
 }
 
@@ -1903,8 +1823,8 @@ function failUncommitted(x: ReplicatorWork): void {
   for (const one of state.uncommitted.items) {
     reportStored(x, one.request, false)
   }
-  state.uncommitted = x.wrote(78, List.of<Uncommitted>())
-  state.reportedRevision = x.wrote(79, null)
+  state.uncommitted = x.wrote(71, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(72, null)
 }
 
 /**
@@ -1915,13 +1835,13 @@ function failUncommitted(x: ReplicatorWork): void {
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(80, foreign)) {
+  if (x.asked(73, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(81, !same(given2, before2))) {
+  } else if (x.asked(74, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(82, conflict)) {
+    if (x.asked(75, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
@@ -1936,7 +1856,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(83, size(state.discarded) !== 0)) {
+  if (x.asked(76, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: ConflictReport$({
@@ -1947,7 +1867,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
       }),
     }))
   }
-  state.founders = x.wrote(84, foundingNodes(x))
+  state.founders = x.wrote(77, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
@@ -1958,124 +1878,15 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
 /** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(85, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
-}
-
-/**
- * The protocol of a new ring is not known yet when this is due.
- * (spec/cluster/older-protocols/space-checks.mu)
- */
-function reportFullDisk(x: ReplicatorWork): void {
-  const { state } = x
-  const wasFull = state.diskFull
-  state.diskFull = x.wrote(86, among<DiskCondition>(state.diskCondition, 'Full', 'Failing'))
-  if (x.asked(87, (state.diskFull || wasFull) && (state.phase === 'Syncing' || !countsDisks(x)))) {
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: DiskReport$({ kind: 'DiskReport', ring: state.synced, full: state.diskFull }),
-    }))
-  }
-}
-
-/** spec/cluster/older-protocols/space-checks.mu */
-function askForSpace(x: ReplicatorWork, id: number, edit: Edit): void {
-  const { config, state } = x
-  if (x.asked(88, config.checksStorage && (size(state.fullDisks) !== 0 || edit.bytes > largestUncheckedEdit))) {
-    state.pending = x.wrote(
-      89,
-      put(
-        state.pending,
-        id,
-        alter(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:33:7'), {
-          unchecked: state.replicas,
-        }),
-      ),
-    )
-    x.emit(Announce$({
-      kind: 'Announce',
-      word: SpaceWanted$({ kind: 'SpaceWanted', ring: state.synced, id, bytes: edit.bytes }),
-    }))
-  } else {
-    multicastRequest(x, id)
-  }
-}
-
-/** spec/cluster/older-protocols/space-checks.mu */
-function receiveOfSpace(x: ReplicatorWork, msg: ControllerMessage, from2: NodeId): void {
-  const { state } = x
-  matched: {
-    if (msg.kind === 'DiskReport') {
-      const { ring, full } = msg
-      if (x.asked(90, same(ring, state.synced))) {
-        state.fullDisks = x.wrote(
-          91,
-          full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
-        )
-        break matched
-      }
-    }
-    if (msg.kind === 'SpaceWanted') {
-      const { ring: ring2, id, bytes } = msg
-      if (x.asked(92, same(ring2, state.synced))) {
-        x.emit(CheckSpace$({ kind: 'CheckSpace', request: RequestKey$({ ring: ring2, asker: from2, id }), bytes }))
-        break matched
-      }
-    }
-    if (msg.kind === 'SpaceReport') {
-      const { ring: ring3, asker, id: id2, enough } = msg
-      if (x.asked(93, isOwnRequest(x, ring3, asker, id2))) {
-        countSpace(x, id2, from2, enough)
-        break matched
-      }
-    }
-    {
-      // the message is for another machine, or from an earlier ring
-      break matched
-    }
-  }
-}
-
-/**
- * Counts a member's `SpaceReport`, and sends the edit after the last one.
- * (spec/cluster/older-protocols/space-checks.mu)
- */
-function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boolean): void {
-  const { state } = x
-  // the ring is ending, so the check will be repeated
-  if (!x.asked(
-    94,
-    state.phase === 'Accepting' &&
-      has(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:59:43').unchecked, member),
-  )) return
-  state.pending = x.wrote(
-    95,
-    put(
-      state.pending,
-      id,
-      alter(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:60:5'), {
-        unchecked: without(
-          valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:60:30').unchecked,
-          setOf<NodeId>([member]),
-        ),
-      }),
-    ),
-  )
-  if (x.asked(96, !enough)) {
-    refuseForSpace(x, id, member)
-  } else if (x.asked(
-    97,
-    size(valueAt(state.pending, id, 'spec/cluster/older-protocols/space-checks.mu:63:15').unchecked) === 0,
-  )) {
-    multicastRequest(x, id)
-  }
+  state.discarded = x.wrote(78, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
 /** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(98, List.of<Configuration>(now))
+  state.loaded = x.wrote(79, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(99, state.phase === 'Accepting')) {
+  if (x.asked(80, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -2084,98 +1895,65 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
     kind: 'Announce',
-    word: RequestSubmitted$({
-      kind: 'Asked',
-      id,
-      order: valueAt(state.pending, id, '341:52').order,
-      base: valueAt(state.pending, id, '341:77').base,
-    }),
+    word: RequestSubmitted$({ kind: 'Asked', id, order: valueAt(state.pending, id, '319:52').order, base: 0 }),
   }))
 }
 
 /** Applies a delivered request on every member. The sender then waits for all members' confirmations. */
-function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: number, from2: NodeId): void {
+function apply(x: ReplicatorWork, id: number, order: ClusterRequest, from2: NodeId): void {
   const { self, state } = x
   const allowed = state.writable || !needsQuorum(order)
-  const before2 = revision(x)
   let accepted: boolean = true as boolean
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(100, allowed)) {
+      if (x.asked(81, allowed)) {
         accepted = applyEdit(x, edit, from2)
-        break matched
-      }
-    }
-    if (order.kind === 'Configure') {
-      const { cluster, changed } = order
-      if (x.asked(101, allowed)) {
-        replace(x, cluster, changed, base)
-        break matched
-      }
-    }
-    if (order.kind === 'SetStandby') {
-      const { node, on } = order
-      if (x.asked(102, allowed)) {
-        revise(
-          x,
-          alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
-        )
         break matched
       }
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(103, !granted)) {
+      if (x.asked(82, !granted)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(104, allowed)) {
+      if (x.asked(83, allowed)) {
         x.emit(ApplyRequest$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(105, allowed)) {
+  if (x.asked(84, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(106, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(85, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    107,
-    put(state.pending, id, alter(valueAt(state.pending, id, '362:5'), { waiting: state.replicas })),
+    86,
+    put(state.pending, id, alter(valueAt(state.pending, id, '335:5'), { waiting: state.replicas })),
   )
   state.pending = x.wrote(
-    108,
-    put(
-      state.pending,
-      id,
-      alter(valueAt(state.pending, id, '363:5'), { needsDisks: countsDisks(x) && mustBeStored(x, order) }),
-    ),
+    87,
+    put(state.pending, id, alter(valueAt(state.pending, id, '336:5'), { needsDisks: mustBeStored(x, order) })),
   )
-  if (x.asked(109, !same(revision(x), before2))) {
+  if (x.asked(88, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      110,
-      put(state.pending, id, alter(valueAt(state.pending, id, '364:31'), { revision: revision(x) })),
-    )
-  }
-  if (x.asked(111, order.kind === 'Revise')) {
-    state.pending = x.wrote(
-      112,
-      put(state.pending, id, alter(valueAt(state.pending, id, '365:29'), { revision: revision(x) })),
+      89,
+      put(state.pending, id, alter(valueAt(state.pending, id, '337:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    113,
-    put(state.pending, id, alter(valueAt(state.pending, id, '366:5'), { refused: !accepted })),
+    90,
+    put(state.pending, id, alter(valueAt(state.pending, id, '338:5'), { refused: !accepted })),
   )
-  if (x.asked(114, !accepted && !valueAt(state.pending, id, '369:29').repeated)) {
+  if (x.asked(91, !accepted && !valueAt(state.pending, id, '341:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(115, !allowed)) {
+  if (x.asked(92, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -2186,27 +1964,27 @@ function apply(x: ReplicatorWork, id: number, order: ClusterRequest, base: numbe
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(116, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(93, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(117, size(results) === 0)) {
+  if (x.asked(94, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(118, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(119, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(95, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(96, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(120, edit.resolves)) {
+  if (x.asked(97, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '397:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '369:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -2222,7 +2000,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(121, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(98, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2232,14 +2010,14 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(122, valueAt(state.pending, id, '419:10').waiting !== null)) return
+  if (!x.asked(99, valueAt(state.pending, id, '391:10').waiting !== null)) return
   state.pending = x.wrote(
-    123,
+    100,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, '420:5'), {
-        waiting: without(valueAt(state.pending, id, '420:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
+      alter(valueAt(state.pending, id, '392:5'), {
+        waiting: without(valueAt(state.pending, id, '392:34').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member])),
       }),
     ),
   )
@@ -2248,9 +2026,9 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 function answerIfDone(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const one = valueAt(state.pending, id, '424:15')
+  const one = valueAt(state.pending, id, '396:15')
   if (x.asked(
-    124,
+    101,
     same(one.waiting, emptySet<NodeId>()) && (!one.needsDisks || areEnoughDisks(x, one.storedBy, one.unable)),
   )) {
     answer(x, id, true)
@@ -2260,19 +2038,19 @@ function answerIfDone(x: ReplicatorWork, id: number): void {
 /** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '432:32').refused
-  if (x.asked(125, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '404:32').refused
+  if (x.asked(102, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '434:11').revision
+  const made = valueAt(state.pending, id, '406:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(126, done2 && made.epoch > 0)) {
+      if (x.asked(103, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({
           kind: 'Acknowledged',
           revision: made,
-          unstored: valueAt(state.pending, id, '437:22').needsDisks
-            ? without(state.replicas, valueAt(state.pending, id, '437:61').storedBy)
+          unstored: valueAt(state.pending, id, '409:22').needsDisks
+            ? without(state.replicas, valueAt(state.pending, id, '409:61').storedBy)
             : emptySet<NodeId>(),
         }))
         break matched
@@ -2283,37 +2061,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(127, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(104, dropKeys(state.pending, setOf<number>([id])))
   x.emit(RequestAnswered$({ kind: 'Answer', id, done: done2 }))
-}
-
-/**
- * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
- * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- */
-function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
-  const before2 = configuration(x)
-  const touched = union(
-    changed,
-    setOf<string>(pairs(before2.defined).filter(([name2, at2]) => at2.epoch > base).map(([name2, at2]) => name2)),
-  )
-  forgetConflicts(x)
-  reviseCorrected(
-    x,
-    alter(redefining(x, cluster, touched), {
-      standby: dropKeys(
-        dropKeys(keepKeys(before2.standby, keysOf(cluster.hosts)), standbyIn(before2.cluster)),
-        standbyIn(cluster),
-      ),
-      edits: alter(before2.edits, { history: List.of<HistoryEntry>() }),
-    }),
-  )
 }
 
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(128, List.of<Configuration>())
-  state.conflicts = x.wrote(129, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(105, List.of<Configuration>())
+  state.conflicts = x.wrote(106, emptyMap<NodeId, List<Revision>>())
 }
 
 /** Stores a configuration as the next revision, and passes it to the controller. */
@@ -2324,19 +2079,9 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
-/**
- * Whether the rule of this file applies. Otherwise a request waits for every member's disk.
- * (spec/cluster/replication/storage.mu)
- */
-function countsDisks({ state }: ReplicatorReading): boolean {
-  return state.committing && state.protocol >= diskQuorumProtocol
-}
-
 /** spec/cluster/replication/storage.mu */
-function isQuorum(x: ReplicatorReading, some: SortedSet<NodeId>): boolean {
-  const { state } = x
-  return subset(state.replicas, some) ||
-    countsDisks(x) && given(state.ringVotes, it => it !== null ? isQuorumOf(it, some) : false)
+function isQuorum({ state }: ReplicatorReading, some: SortedSet<NodeId>): boolean {
+  return subset(state.replicas, some) || given(state.ringVotes, it => it !== null ? isQuorumOf(it, some) : false)
 }
 
 /** spec/cluster/replication/storage.mu */
@@ -2344,7 +2089,7 @@ function isMajority({ state }: ReplicatorReading, some: SortedSet<NodeId>): bool
   return size(some) > 1 &&
     given(
       state.ringVotes,
-      it => it !== null ? int(2 * votesIn(it, some), 'spec/cluster/replication/storage.mu:73:57') > it.expected : false,
+      it => it !== null ? int(2 * votesIn(it, some), 'spec/cluster/replication/storage.mu:62:57') > it.expected : false,
     )
 }
 
@@ -2384,7 +2129,7 @@ function ownFolder(x: ReplicatorReading, own: Description): Provenance {
 }
 
 /**
- * A ring of an earlier protocol compares only the offers, so a folder that has moved offers nothing.
+ * A ring without all introductions compares only the offers, so a folder that has moved offers nothing.
  * (spec/cluster/replication/introductions.mu)
  */
 function offeredRevision(x: ReplicatorReading): Revision {
@@ -2402,7 +2147,7 @@ function offeredRevision(x: ReplicatorReading): Revision {
 
 /** spec/cluster/replication/introductions.mu */
 function identifies({ state }: ReplicatorReading): boolean {
-  return state.protocol >= identityProtocol && subset(state.replicas, keysOf(state.namings))
+  return subset(state.replicas, keysOf(state.namings))
 }
 
 /**
@@ -2412,11 +2157,11 @@ function identifies({ state }: ReplicatorReading): boolean {
 function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
   const { self, state } = x
   return identifies(x) &&
-    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:182:29')) &&
+    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:181:29')) &&
     (same(state.outsiders, state.replicas) ||
       !related(
-        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:182:86'),
-        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:182:101'),
+        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:181:86'),
+        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:181:101'),
       ))
 }
 
@@ -2437,8 +2182,7 @@ function listedRingNodes({ state }: ReplicatorReading): SortedSet<NodeId> {
  * (spec/cluster/replication/introductions.mu)
  */
 function foundingNodes(x: ReplicatorReading): SortedSet<NodeId> {
-  const { state } = x
-  return state.protocol >= foundingProtocol && revision(x).ring.seq === 0 ? listedRingNodes(x) : emptySet<NodeId>()
+  return revision(x).ring.seq === 0 ? listedRingNodes(x) : emptySet<NodeId>()
 }
 
 /**
@@ -2456,10 +2200,8 @@ function foundingConfiguration(x: ReplicatorReading): Configuration {
  */
 function withAllKept({ state }: ReplicatorReading, given2: SortedMap<NodeId, NodeName>): SortedMap<NodeId, NodeName> {
   let marked: SortedMap<NodeId, NodeName> = given2
-  if (state.protocol >= keptNamesProtocol) {
-    for (const m of state.namings.values) {
-      marked = withKept(marked, keptIn(m.file))
-    }
+  for (const m of state.namings.values) {
+    marked = withKept(marked, keptIn(m.file))
   }
   return marked
 }
@@ -2486,11 +2228,6 @@ function ownCommitState(x: ReplicatorReading): CommitState {
   return state.commitState ?? presumedCommitted(revision(x))
 }
 
-/** spec/cluster/replication/commits.mu */
-function allTrackCommits({ state }: ReplicatorReading): boolean {
-  return state.protocol >= commitProtocol && subset(state.replicas, keysOf(state.commitOffers))
-}
-
 /**
  * Whether a member may have forgotten a later ring that did without the uncommitted revision of `holder`. That is no reason to undo
  * a change which a later ring is known to have used, unless it lacks a committed one.
@@ -2498,18 +2235,14 @@ function allTrackCommits({ state }: ReplicatorReading): boolean {
  */
 function mayHaveReplaced({ state }: ReplicatorReading, other: CommitState, holder: NodeId): boolean {
   return other.restored &&
-    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:89:33').revision) &&
+    older(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:85:33').revision) &&
     !(has(state.inUse, holder) &&
-      state.protocol >= diskQuorumProtocol &&
-      same(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:90:89').committed))
+      same(other.revision, valueAt(state.commitOffers, holder, 'spec/cluster/replication/commits.mu:86:54').committed))
 }
 
 /** spec/cluster/replication/commits.mu */
 function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
-  if (!allTrackCommits(x)) {
-    return emptySet<NodeId>()
-  }
   const states = dropKeys(state.commitOffers, state.outsiders)
   const open = keepPairs(states, (n, one) => states.values.every(other => older(other.committed, one.revision)))
   const doubtful = only(keysOf(open), n2 => upToDate(states).values.some(other2 => mayHaveReplaced(x, other2, n2)))
@@ -2530,9 +2263,6 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
  */
 function fencedRivals(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
-  if (!allTrackCommits(x) || state.protocol < diskQuorumProtocol) {
-    return emptySet<NodeId>()
-  }
   const states = keepPairs(
     dropKeys(dropKeys(state.commitOffers, state.outsiders), withAbandonedChanges(x)),
     (n, one) => one.revision.epoch > 0,
@@ -2553,19 +2283,18 @@ function fencedRivals(x: ReplicatorReading): SortedSet<NodeId> {
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:116:11'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:117:45'))
+    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:110:11'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:111:45'))
 }
 
 /** spec/cluster/replication/commits.mu */
 function awaitsCommit(x: ReplicatorReading): boolean {
-  const { state } = x
-  return state.committing && !same(ownCommitState(x).committed, revision(x))
+  return !same(ownCommitState(x).committed, revision(x))
 }
 
 /** spec/cluster/replication/commits.mu */
 function mustBeStored(x: ReplicatorReading, order: ClusterRequest): boolean {
-  return changesConfiguration(order) || revocationNeedsSave(x, order)
+  return order.kind === 'Revise' || revocationNeedsSave(x, order)
 }
 
 /** spec/cluster/replication/commits.mu */
@@ -2580,9 +2309,8 @@ function holdersOf({ state }: ReplicatorReading, wanted: Revision): SortedSet<No
  * (spec/cluster/replication/slow-saves.mu)
  */
 function revocationNeedsSave(x: ReplicatorReading, order: ClusterRequest): boolean {
-  const { config, state } = x
-  return config.awaitsSaves &&
-    order.kind === 'SetTicket' && order.granted === false &&
+  const { state } = x
+  return order.kind === 'SetTicket' && order.granted === false &&
     !subset(ringNodesOf(configuration(x).cluster), state.replicas)
 }
 
@@ -2617,11 +2345,11 @@ function newest(x: ReplicatorReading): NodeId {
 }
 
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '198:39')
+  return itemAt(state.loaded, 0, '177:39')
 }
 
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '199:29').lineage, 0, '199:29')
+  return itemAt(itemAt(state.loaded, 0, '178:29').lineage, 0, '178:29')
 }
 
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
@@ -2635,7 +2363,7 @@ function isCurrent(x: ReplicatorReading, base: Revision): boolean {
 
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '445:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '417:55') })
 }
 
 /**
@@ -2654,243 +2382,206 @@ function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<s
 const settingsOfReplicator: Settings<ReplicatorConfig> = {
   fields: [
     { name: 'comparesDigests', shape: { kind: 'bool' }, optional: true, deployed: true },
-    { name: 'checksStorage', shape: { kind: 'bool' }, optional: true, deployed: true },
-    { name: 'tracksCommits', shape: { kind: 'bool' }, optional: true, deployed: true },
-    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true, deployed: true },
     { name: 'protocol', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
-    comparesDigests: () => false,
-    checksStorage: () => false,
-    tracksCommits: () => false,
-    awaitsSaves: () => false,
-    protocol: () => protocolVersion,
-  },
-  deployed: {
     comparesDigests: () => true,
-    checksStorage: () => true,
-    tracksCommits: () => true,
-    awaitsSaves: () => true,
+    protocol: () => protocolVersion,
   },
   requires: [],
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 96, column: 5, text: 'sickDisks := if condition == Healthy then sickDisks - { member } else sickDisks + { member: condition }', field: 'sickDisks' },
-  /* 1 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 100, column: 10, text: 'phase == Accepting and countsDisks()', reason: 'no request waits for a quorum of disks' },
-  /* 2 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 109, column: 26, text: 'edit.content != Unchanged and not countsDisks()' },
-  /* 3 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 110, column: 26, text: 'edit.content != Unchanged and not isQuorum(replicas - failing)' },
-  /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 126, column: 8, text: 'config.checksStorage' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 142, column: 8, text: 'stored' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 143, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 145, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
-  /* 8 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 147, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
-  /* 9 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 5, text: 'home := Some(own.home)', field: 'home' },
-  /* 12 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 97, column: 5, text: 'keptNames := now', field: 'keptNames' },
-  /* 14 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 102, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 132, column: 5, text: 'namings := {}', field: 'namings' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 133, column: 5, text: 'folders := {}', field: 'folders' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 134, column: 5, text: 'revisions := {}', field: 'revisions' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 135, column: 5, text: 'names := {}', field: 'names' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 136, column: 5, text: 'outsiders := {}', field: 'outsiders' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 137, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 21 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 140, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'namings[member] := naming', field: 'namings' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 8, text: 'member not in folders' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 7, text: 'folders[member] := folder', field: 'folders' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
-  /* 26 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 153, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 160, column: 8, text: 'not identifies()' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 161, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 162, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'self in rejected' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 10, text: 'rejected != {}' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 172, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 173, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 174, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
-  /* 37 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 8, text: 'wantsCib' },
-  /* 38 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 230, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 5, text: 'names := withAllKept(agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 247, column: 8, text: 'now != given' },
-  /* 42 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 43 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 56, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 57, column: 5, text: 'commitState := now', field: 'commitState' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'inUse := {}', field: 'inUse' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'committing := false', field: 'committing' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 71, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 53 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 75, column: 10, text: 'config.tracksCommits', reason: 'every stored change counts as committed' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 77, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 121, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 124, column: 8, text: 'not committing' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 126, column: 15, text: 'holders == []' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 134, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 143, column: 8, text: 'committing and hasQuorum' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 154, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 61 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 155, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 157, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 158, column: 8, text: 'config.awaitsSaves' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 161, column: 8, text: 'replicas == { self }' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 171, column: 8, text: 'countsDisks() or not mustBeStored(order)' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 174, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 175, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 176, column: 10, text: 'config.awaitsSaves' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 177, column: 15, text: 'changesConfiguration(order)' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 179, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 185, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 72 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 193, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 193, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 197, column: 10, text: 'not older(stored, one.revision)' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 199, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 25, column: 5, text: 'diskFull := diskCondition in { Full, Failing }', field: 'diskFull' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 26, column: 8, text: '(diskFull or wasFull) and (phase == Syncing or not countsDisks())' },
-  /* 88 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 32, column: 8, text: 'config.checksStorage and (fullDisks != {} or edit.bytes > largestUncheckedEdit)' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 33, column: 7, text: 'pending[id].unchecked := replicas', field: 'pending' },
-  /* 90 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 42, column: 36, text: 'ring == synced' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 42, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 92 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 44, column: 42, text: 'ring == synced' },
-  /* 93 */ { kind: 'where', file: 'spec/cluster/older-protocols/space-checks.mu', line: 48, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 94 */ { kind: 'when', file: 'spec/cluster/older-protocols/space-checks.mu', line: 59, column: 10, text: 'phase == Accepting and member in pending[id].unchecked', reason: 'the ring is ending, so the check will be repeated' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/older-protocols/space-checks.mu', line: 60, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 61, column: 8, text: 'not enough' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/older-protocols/space-checks.mu', line: 63, column: 15, text: 'pending[id].unchecked == {}' },
-  /* 98 */ { kind: 'assign', file, line: 223, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 99 */ { kind: 'if', file, line: 225, column: 8, text: 'phase == Accepting' },
-  /* 100 */ { kind: 'where', file, line: 351, column: 26, text: 'allowed' },
-  /* 101 */ { kind: 'where', file, line: 352, column: 41, text: 'allowed' },
-  /* 102 */ { kind: 'where', file, line: 353, column: 34, text: 'allowed' },
-  /* 103 */ { kind: 'where', file, line: 357, column: 38, text: 'not granted' },
-  /* 104 */ { kind: 'if', file, line: 358, column: 15, text: 'allowed' },
-  /* 105 */ { kind: 'if', file, line: 360, column: 8, text: 'allowed' },
-  /* 106 */ { kind: 'when', file, line: 361, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 107 */ { kind: 'assign', file, line: 362, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 108 */ { kind: 'assign', file, line: 363, column: 5, text: 'pending[id].needsDisks := countsDisks() and mustBeStored(order)', field: 'pending' },
-  /* 109 */ { kind: 'if', file, line: 364, column: 8, text: 'revision() != before' },
-  /* 110 */ { kind: 'assign', file, line: 364, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 111 */ { kind: 'if', file, line: 365, column: 8, text: 'order is Revise(_)' },
-  /* 112 */ { kind: 'assign', file, line: 365, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 113 */ { kind: 'assign', file, line: 366, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 114 */ { kind: 'if', file, line: 369, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 115 */ { kind: 'if', file, line: 373, column: 8, text: 'not allowed' },
-  /* 116 */ { kind: 'if', file, line: 379, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 117 */ { kind: 'if', file, line: 384, column: 8, text: 'results == []' },
-  /* 118 */ { kind: 'if', file, line: 388, column: 8, text: 'edit.content == Unchanged' },
-  /* 119 */ { kind: 'if', file, line: 391, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 120 */ { kind: 'if', file, line: 394, column: 8, text: 'edit.resolves' },
-  /* 121 */ { kind: 'when', file, line: 411, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 122 */ { kind: 'when', file, line: 419, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 123 */ { kind: 'assign', file, line: 420, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
-  /* 124 */ { kind: 'if', file, line: 425, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
-  /* 125 */ { kind: 'if', file, line: 433, column: 8, text: 'decided and not done' },
-  /* 126 */ { kind: 'where', file, line: 435, column: 24, text: 'done and made.epoch > 0' },
-  /* 127 */ { kind: 'assign', file, line: 441, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 128 */ { kind: 'assign', file, line: 473, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 129 */ { kind: 'assign', file, line: 474, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 79, column: 10, text: 'config.tracksCommits and Some(tally) != ringVotes', reason: 'no request depends on it' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 80, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 86, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 87, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
-  /* 134 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 88, column: 8, text: 'replicas != {}' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 89, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
-  /* 136 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 129, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
-  /* 147 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'established := true', field: 'established' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 50, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 51, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 153 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 155 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 158 */ { kind: 'when', file, line: 202, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 159 */ { kind: 'assign', file, line: 203, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 160 */ { kind: 'assign', file, line: 204, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 161 */ { kind: 'when', file, line: 208, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 162 */ { kind: 'assign', file, line: 209, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 163 */ { kind: 'assign', file, line: 230, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 164 */ { kind: 'assign', file, line: 232, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 165 */ { kind: 'assign', file, line: 233, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 166 */ { kind: 'assign', file, line: 234, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 167 */ { kind: 'assign', file, line: 235, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 168 */ { kind: 'assign', file, line: 236, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 169 */ { kind: 'assign', file, line: 237, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 170 */ { kind: 'assign', file, line: 238, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
-  /* 171 */ { kind: 'assign', file, line: 239, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 172 */ { kind: 'if', file, line: 243, column: 10, text: 'isPerishable(p.order)' },
-  /* 173 */ { kind: 'assign', file, line: 246, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_), storedBy: {}, unable: {} }', field: 'pending' },
-  /* 174 */ { kind: 'when', file, line: 251, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 175 */ { kind: 'if', file, line: 252, column: 8, text: 'diskCondition != Healthy' },
-  /* 176 */ { kind: 'if', file, line: 253, column: 8, text: 'config.comparesDigests' },
-  /* 177 */ { kind: 'where', file, line: 263, column: 37, text: 'ring == synced' },
-  /* 178 */ { kind: 'assign', file, line: 263, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 179 */ { kind: 'where', file, line: 264, column: 59, text: 'ring == synced' },
-  /* 180 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 181 */ { kind: 'when', file, line: 266, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 182 */ { kind: 'assign', file, line: 267, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 183 */ { kind: 'when', file, line: 268, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 184 */ { kind: 'if', file, line: 271, column: 12, text: 'admitted and allHaveIt()' },
-  /* 185 */ { kind: 'if', file, line: 273, column: 19, text: 'admitted and self == newest()' },
-  /* 186 */ { kind: 'assign', file, line: 276, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 187 */ { kind: 'where', file, line: 278, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 188 */ { kind: 'where', file, line: 284, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 189 */ { kind: 'where', file, line: 288, column: 38, text: 'ring == synced and wantsCib' },
-  /* 190 */ { kind: 'assign', file, line: 289, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 191 */ { kind: 'where', file, line: 293, column: 39, text: 'ring == synced' },
-  /* 192 */ { kind: 'assign', file, line: 293, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 193 */ { kind: 'where', file, line: 294, column: 36, text: 'ring == synced' },
-  /* 194 */ { kind: 'assign', file, line: 294, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
-  /* 195 */ { kind: 'where', file, line: 295, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 196 */ { kind: 'assign', file, line: 296, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 197 */ { kind: 'where', file, line: 297, column: 47, text: 'phase == Accepting' },
-  /* 198 */ { kind: 'where', file, line: 298, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 199 */ { kind: 'where', file, line: 299, column: 44, text: 'isOwnRequest(ring, asker, id)' },
-  /* 200 */ { kind: 'where', file, line: 300, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 201 */ { kind: 'where', file, line: 301, column: 40, text: 'ring == synced' },
-  /* 202 */ { kind: 'if', file, line: 310, column: 8, text: 'phase == Syncing' },
-  /* 203 */ { kind: 'assign', file, line: 313, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 204 */ { kind: 'assign', file, line: 314, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 205 */ { kind: 'when', file, line: 315, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 206 */ { kind: 'assign', file, line: 316, column: 5, text: 'served := true', field: 'served' },
-  /* 207 */ { kind: 'if', file, line: 318, column: 8, text: 'revision().ring.seq == 0' },
-  /* 208 */ { kind: 'when', file, line: 330, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 209 */ { kind: 'if', file, line: 331, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 210 */ { kind: 'if', file, line: 332, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 211 */ { kind: 'assign', file, line: 337, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 212 */ { kind: 'if', file, line: 338, column: 8, text: 'phase == Accepting' },
-  /* 213 */ { kind: 'if', file, line: 338, column: 50, text: 'isPerishable(order)' },
-  /* 214 */ { kind: 'assign', file, line: 343, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 82, column: 5, text: 'sickDisks := if condition == Healthy then sickDisks - { member } else sickDisks + { member: condition }', field: 'sickDisks' },
+  /* 1 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 86, column: 10, text: 'phase == Accepting', reason: 'no request waits for a quorum of disks' },
+  /* 2 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 95, column: 26, text: 'edit.content != Unchanged and not isQuorum(replicas - failing)' },
+  /* 3 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 123, column: 8, text: 'stored' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 124, column: 7, text: 'pending[id].storedBy := pending[id].storedBy + { member }', field: 'pending' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 126, column: 7, text: 'pending[id].unable := pending[id].unable + { member }', field: 'pending' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 128, column: 8, text: 'isQuorum(replicas - pending[id].unable)' },
+  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 90, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 95, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 5, text: 'keptNames := now', field: 'keptNames' },
+  /* 12 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 101, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 131, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 132, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 133, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 134, column: 5, text: 'names := {}', field: 'names' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 135, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 136, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 19 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 139, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 8, text: 'member not in folders' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 24 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 152, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
+  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 154, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 159, column: 8, text: 'not identifies()' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 160, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 161, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 10, text: 'self in rejected' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'rejected != {}' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 171, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 172, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 173, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 175, column: 8, text: 'wantsCib' },
+  /* 36 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 226, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 227, column: 5, text: 'names := withAllKept(agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 228, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 243, column: 8, text: 'now != given' },
+  /* 40 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 263, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 55, column: 10, text: 'Some(now) != commitState', reason: 'the value is unchanged' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 56, column: 5, text: 'commitState := Some(now)', field: 'commitState' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'inUse := {}', field: 'inUse' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'hasChosen := false', field: 'hasChosen' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 69, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 70, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 74, column: 8, text: 'own.revision.epoch > 0 and exists r in configuration().lineage: older(own.committed, r) and r.ring.seq < own.usedOn' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 115, column: 5, text: 'hasChosen := true', field: 'hasChosen' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 118, column: 8, text: 'holders == []' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 126, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 135, column: 8, text: 'hasChosen and hasQuorum' },
+  /* 56 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 146, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 57 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 147, column: 10, text: 'writable', reason: 'nothing is committed without quorum' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 149, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 153, column: 8, text: 'replicas == { self }' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 164, column: 8, text: 'order is Revise(_) and awaitsCommit()' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 165, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 167, column: 15, text: 'order is Revise(_)' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 169, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 175, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 183, column: 10, text: 'last(candidates) is Some(stored) and writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 66 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 183, column: 47, text: 'writable and not older(stored, ownCommitState().committed)', reason: 'too few disks have a new revision' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 187, column: 10, text: 'not older(stored, one.revision)' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 189, column: 5, text: 'uncommitted := [one for one in uncommitted where older(stored, one.revision)]', field: 'uncommitted' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 79 */ { kind: 'assign', file, line: 202, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 80 */ { kind: 'if', file, line: 204, column: 8, text: 'phase == Accepting' },
+  /* 81 */ { kind: 'where', file, line: 328, column: 26, text: 'allowed' },
+  /* 82 */ { kind: 'where', file, line: 330, column: 38, text: 'not granted' },
+  /* 83 */ { kind: 'if', file, line: 331, column: 15, text: 'allowed' },
+  /* 84 */ { kind: 'if', file, line: 333, column: 8, text: 'allowed' },
+  /* 85 */ { kind: 'when', file, line: 334, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 86 */ { kind: 'assign', file, line: 335, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 87 */ { kind: 'assign', file, line: 336, column: 5, text: 'pending[id].needsDisks := mustBeStored(order)', field: 'pending' },
+  /* 88 */ { kind: 'if', file, line: 337, column: 8, text: 'order is Revise(_)' },
+  /* 89 */ { kind: 'assign', file, line: 337, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 90 */ { kind: 'assign', file, line: 338, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 91 */ { kind: 'if', file, line: 341, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 92 */ { kind: 'if', file, line: 345, column: 8, text: 'not allowed' },
+  /* 93 */ { kind: 'if', file, line: 351, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 94 */ { kind: 'if', file, line: 356, column: 8, text: 'results == []' },
+  /* 95 */ { kind: 'if', file, line: 360, column: 8, text: 'edit.content == Unchanged' },
+  /* 96 */ { kind: 'if', file, line: 363, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 97 */ { kind: 'if', file, line: 366, column: 8, text: 'edit.resolves' },
+  /* 98 */ { kind: 'when', file, line: 383, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 99 */ { kind: 'when', file, line: 391, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 100 */ { kind: 'assign', file, line: 392, column: 5, text: 'pending[id].waiting := Some((pending[id].waiting ?? {}) - { member })', field: 'pending' },
+  /* 101 */ { kind: 'if', file, line: 397, column: 8, text: 'one.waiting == Some({}) and (not one.needsDisks or areEnoughDisks(one.storedBy, one.unable))' },
+  /* 102 */ { kind: 'if', file, line: 405, column: 8, text: 'decided and not done' },
+  /* 103 */ { kind: 'where', file, line: 407, column: 24, text: 'done and made.epoch > 0' },
+  /* 104 */ { kind: 'assign', file, line: 413, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 105 */ { kind: 'assign', file, line: 428, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 106 */ { kind: 'assign', file, line: 429, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 68, column: 10, text: 'Some(tally) != ringVotes', reason: 'no request depends on it' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 69, column: 5, text: 'ringVotes := Some(tally)', field: 'ringVotes' },
+  /* 109 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 75, column: 10, text: 'now != diskCondition', reason: 'the value is unchanged' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 76, column: 5, text: 'diskCondition := now', field: 'diskCondition' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 77, column: 8, text: 'replicas != {}' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 78, column: 8, text: 'not full and phase == Accepting' },
+  /* 113 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 111, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 66, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 5, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 74, column: 8, text: 'description == None and home == None and commitState == None and loaded != [] and revision().ring.seq > 0' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 79, column: 8, text: 'established' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 121 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 83, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
+  /* 123 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 5, text: 'established := true', field: 'established' },
+  /* 125 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 191, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 49, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 50, column: 7, text: 'commitState := Some(commit with { restored: true })', field: 'commitState' },
+  /* 128 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 129 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 131 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 134 */ { kind: 'when', file, line: 181, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 135 */ { kind: 'assign', file, line: 182, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 136 */ { kind: 'assign', file, line: 183, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 137 */ { kind: 'when', file, line: 187, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 138 */ { kind: 'assign', file, line: 188, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 139 */ { kind: 'assign', file, line: 209, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 140 */ { kind: 'assign', file, line: 211, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 141 */ { kind: 'assign', file, line: 212, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 142 */ { kind: 'assign', file, line: 213, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 143 */ { kind: 'assign', file, line: 214, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 144 */ { kind: 'assign', file, line: 215, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 145 */ { kind: 'assign', file, line: 216, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 146 */ { kind: 'assign', file, line: 217, column: 5, text: 'sickDisks := {}', field: 'sickDisks' },
+  /* 147 */ { kind: 'if', file, line: 221, column: 10, text: 'isPerishable(p.order)' },
+  /* 148 */ { kind: 'assign', file, line: 224, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_), storedBy: {}, unable: {} }', field: 'pending' },
+  /* 149 */ { kind: 'when', file, line: 229, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 150 */ { kind: 'if', file, line: 230, column: 8, text: 'diskCondition != Healthy' },
+  /* 151 */ { kind: 'if', file, line: 231, column: 8, text: 'config.comparesDigests' },
+  /* 152 */ { kind: 'where', file, line: 241, column: 37, text: 'ring == synced' },
+  /* 153 */ { kind: 'assign', file, line: 241, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 154 */ { kind: 'where', file, line: 242, column: 59, text: 'ring == synced' },
+  /* 155 */ { kind: 'assign', file, line: 243, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 156 */ { kind: 'when', file, line: 244, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 157 */ { kind: 'assign', file, line: 245, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 158 */ { kind: 'when', file, line: 246, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 159 */ { kind: 'if', file, line: 249, column: 12, text: 'admitted and allHaveIt()' },
+  /* 160 */ { kind: 'if', file, line: 251, column: 19, text: 'admitted and self == newest()' },
+  /* 161 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 162 */ { kind: 'where', file, line: 256, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 163 */ { kind: 'where', file, line: 262, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 164 */ { kind: 'where', file, line: 266, column: 38, text: 'ring == synced and wantsCib' },
+  /* 165 */ { kind: 'assign', file, line: 267, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 166 */ { kind: 'where', file, line: 271, column: 39, text: 'ring == synced' },
+  /* 167 */ { kind: 'assign', file, line: 271, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 168 */ { kind: 'where', file, line: 272, column: 36, text: 'ring == synced' },
+  /* 169 */ { kind: 'assign', file, line: 272, column: 54, text: 'inUse := inUse + { from }', field: 'inUse' },
+  /* 170 */ { kind: 'where', file, line: 273, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 171 */ { kind: 'assign', file, line: 274, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 172 */ { kind: 'where', file, line: 275, column: 44, text: 'phase == Accepting' },
+  /* 173 */ { kind: 'where', file, line: 276, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 174 */ { kind: 'where', file, line: 277, column: 44, text: 'isOwnRequest(ring, asker, id)' },
+  /* 175 */ { kind: 'where', file, line: 278, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 176 */ { kind: 'where', file, line: 279, column: 40, text: 'ring == synced' },
+  /* 177 */ { kind: 'if', file, line: 288, column: 8, text: 'phase == Syncing' },
+  /* 178 */ { kind: 'assign', file, line: 291, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 179 */ { kind: 'assign', file, line: 292, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 180 */ { kind: 'when', file, line: 293, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 181 */ { kind: 'assign', file, line: 294, column: 5, text: 'served := true', field: 'served' },
+  /* 182 */ { kind: 'if', file, line: 296, column: 8, text: 'revision().ring.seq == 0' },
+  /* 183 */ { kind: 'when', file, line: 308, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 184 */ { kind: 'if', file, line: 309, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 185 */ { kind: 'if', file, line: 310, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 186 */ { kind: 'assign', file, line: 315, column: 5, text: 'pending[id] := Pending(order: order, waiting: None, revision: None)', field: 'pending' },
+  /* 187 */ { kind: 'if', file, line: 316, column: 8, text: 'phase == Accepting' },
+  /* 188 */ { kind: 'if', file, line: 316, column: 50, text: 'isPerishable(order)' },
+  /* 189 */ { kind: 'assign', file, line: 321, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2930,14 +2621,12 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'commitState', shape: { kind: 'option', of: CommitStateShape }, durable: false },
     { name: 'commitOffers', shape: { kind: 'map', key: { kind: 'node' }, of: CommitStateShape }, durable: false },
     { name: 'inUse', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'committing', shape: { kind: 'bool' }, durable: false },
+    { name: 'hasChosen', shape: { kind: 'bool' }, durable: false },
     { name: 'reportedRevision', shape: { kind: 'option', of: RevisionShape }, durable: false },
     { name: 'storedRevisions', shape: { kind: 'map', key: { kind: 'node' }, of: RevisionShape }, durable: false },
     { name: 'uncommitted', shape: { kind: 'list', of: UncommittedShape }, durable: false },
     { name: 'unsavedRevisions', shape: { kind: 'list', of: RevisionShape }, durable: false },
     { name: 'unsavedRevocations', shape: { kind: 'list', of: RequestKeyShape }, durable: false },
-    { name: 'diskFull', shape: { kind: 'bool' }, durable: false },
-    { name: 'fullDisks', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfReplicator,
   react: reactOfReplicator,
@@ -2956,7 +2645,6 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | SupplyCib
     | CommitStateLoaded
     | SaveEnded
-    | SpaceChecked
     | CibLoaded
     | FirstCib
     | Transitional
@@ -2969,7 +2657,6 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | AmendNodes,
   emits: Announce
     | NoSpace
-    | CheckStored
     | SaveHome
     | SaveKeptNames
     | TurnedAway
@@ -2979,11 +2666,11 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | NodesCorrected
     | Revised
     | SaveCommitState
+    | CheckStored
     | AwaitSave
     | Superseded
     | Discarded
     | Synchronized
-    | CheckSpace
     | SaveCib
     | ApplyRequest
     | Stale
@@ -3016,7 +2703,6 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SupplyCibShape,
     CommitStateLoadedShape,
     SaveEndedShape,
-    SpaceCheckedShape,
     CibLoadedShape,
     FirstCibShape,
     TransitionalShape,
@@ -3032,7 +2718,6 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   emits: [
     AnnounceShape,
     NoSpaceShape,
-    CheckStoredShape,
     SaveHomeShape,
     SaveKeptNamesShape,
     TurnedAwayShape,
@@ -3042,11 +2727,11 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     NodesCorrectedShape,
     RevisedShape,
     SaveCommitStateShape,
+    CheckStoredShape,
     AwaitSaveShape,
     SupersededShape,
     DiscardedShape,
     SynchronizedShape,
-    CheckSpaceShape,
     SaveCibShape,
     ApplyRequestShape,
     StaleShape,
@@ -3059,7 +2744,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   ],
   sites: sitesOfReplicator,
   rules: rulesOfReplicator,
-  configure: (self, given, deployed) => configure(settingsOfReplicator, self, given, deployed),
+  configure: (self, given) => configure(settingsOfReplicator, self, given),
   initial: (context, kept) => firstState(rulesOfReplicator, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfReplicator, context, state, input, watch),
   quick: quickStep(rulesOfReplicator, copyOfReplicator, settleOfReplicator),

@@ -16,17 +16,14 @@ import { type Rec, type SortedMap, type SortedSet, setOf } from '../../src/core/
  * operator ends sbd cleanly, and that no state folder is replaced by an older one. An sbd that hangs or dies lets the watchdog expire.
  */
 
-/** A member's attributes. An empty `known` is not announced, and a node of release 0.2.0 announces none. */
-export type SbdAnnouncement = Rec & { readonly runs: boolean; readonly known: SortedSet<NodeId> | null }
+/** A member's attributes. */
+export type SbdAnnouncement = Rec & { readonly runs: boolean; readonly known: SortedSet<NodeId> }
 
 export const SbdAnnouncementShape: RecordShape = {
   kind: 'record',
   name: 'SbdAnnouncement',
   tag: false,
-  fields: [
-    { name: 'runs', shape: { kind: 'bool' } },
-    { name: 'known', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
-  ],
+  fields: [{ name: 'runs', shape: { kind: 'bool' } }, { name: 'known', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
 /**
@@ -50,16 +47,7 @@ export function agreedSbdNodes(
   known: SortedSet<NodeId>,
   members: SortedMap<NodeId, SbdAnnouncement>,
 ): SortedSet<NodeId> {
-  return only(known, n => has(keysOf(members), n) || members.values.every(member => vouchesFor(member, n)))
-}
-
-/**
- * A member that runs sbd knows at least itself. So if it has no list, it is of the older release, and must not prevent fencing.
- */
-export function vouchesFor(member: SbdAnnouncement, node: NodeId): boolean {
-  const known = member.known
-  if (known !== null) return has(known, node)
-  return member.runs
+  return only(known, n => has(keysOf(members), n) || members.values.every(member => has(member.known, n)))
 }
 
 /** Whether a call of an sbd device can prove what it reports. Queries and unfencing claim no reset. */

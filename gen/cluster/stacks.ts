@@ -109,8 +109,6 @@ export function savedBefore(msg: ControllerMessage): string | null {
 export interface ControllerWordsConfig {
   /** The fragment size, in bytes. */
   readonly largestPart: number
-  /** Whether the messages of `savedBefore` wait for their saves. */
-  readonly awaitsSaves: boolean
 }
 
 export interface ControllerWordsState {
@@ -158,56 +156,49 @@ function react(name: string): Reaction<ControllerWordsWork> {
 }
 
 function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
-  const { config, state } = x
+  const { state } = x
   const owner = savedBefore(msg)
-  matched: {
-    if (owner !== null) {
-      if (x.asked(6, config.awaitsSaves)) {
-        const number2 = int(min(union(keysOf(state.unsaved), setOf<number>([0])), '76:20') - 1, '76:20')
-        state.unsaved = x.wrote(7, put(state.unsaved, number2, msg))
-        x.emit(AwaitSave$({ kind: 'AwaitSave', owner, number: number2 }))
-        break matched
-      }
-    }
-    {
-      multicastMessage(x, msg)
-      break matched
-    }
+  if (owner !== null) {
+    const number2 = int(min(union(keysOf(state.unsaved), setOf<number>([0])), '74:20') - 1, '74:20')
+    state.unsaved = x.wrote(6, put(state.unsaved, number2, msg))
+    x.emit(AwaitSave$({ kind: 'AwaitSave', owner, number: number2 }))
+  } else {
+    multicastMessage(x, msg)
   }
 }
 
 function onSaveEnded(x: ControllerWordsWork, { number: number2 }: SaveEnded): void {
   const { state } = x
-  if (!x.asked(8, has(state.unsaved, number2))) return x.refuse(8) // another machine waits for it
-  multicastMessage(x, valueAt(state.unsaved, number2, '85:22'))
-  state.unsaved = x.wrote(9, dropKeys(state.unsaved, setOf<number>([number2])))
+  if (!x.asked(7, has(state.unsaved, number2))) return x.refuse(7) // another machine waits for it
+  multicastMessage(x, valueAt(state.unsaved, number2, '83:22'))
+  state.unsaved = x.wrote(8, dropKeys(state.unsaved, setOf<number>([number2])))
 }
 
 function onRegular(x: ControllerWordsWork): void {
   const { state } = x
-  state.begun = x.wrote(10, emptyMap<NodeId, List<string>>())
+  state.begun = x.wrote(9, emptyMap<NodeId, List<string>>())
 }
 
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   // the message is not for the controllers' group
-  if (!x.asked(11, payload.kind === 'GroupMcast')) return x.refuse(11)
+  if (!x.asked(10, payload.kind === 'GroupMcast')) return x.refuse(10)
   if (payload.kind === 'GroupMcast') {
     const { group, pid, body: body2 } = payload
-    if (!x.asked(12, group === controllers)) return x.refuse(12) // the message is not for the controllers' group
-    if (x.asked(13, pid < mostParts)) {
+    if (!x.asked(11, group === controllers)) return x.refuse(11) // the message is not for the controllers' group
+    if (x.asked(12, pid < mostParts)) {
       deliverBody(x, body2, peer)
     } else {
-      assemble(x, body2, mod(pid, mostParts, '111:22'), div(pid, mostParts, '111:41'), peer)
+      assemble(x, body2, mod(pid, mostParts, '109:22'), div(pid, mostParts, '109:41'), peer)
     }
   } else {}
 }
 
 function onPayloadQueued(x: ControllerWordsWork, { payload }: PayloadQueued): void {
-  if (!x.asked(14, payload.kind === 'GroupMcast')) return x.refuse(14) // it is no whole message of a controller
+  if (!x.asked(13, payload.kind === 'GroupMcast')) return x.refuse(13) // it is no whole message of a controller
   if (payload.kind === 'GroupMcast') {
     const { group, pid, body: body2 } = payload
     // it is no whole message of a controller
-    if (!x.asked(15, group === controllers && pid < mostParts)) return x.refuse(15)
+    if (!x.asked(14, group === controllers && pid < mostParts)) return x.refuse(14)
     for (const msg of read(body2).items) {
       x.emit(MessageQueued$({ kind: 'MessageQueued', msg }))
     }
@@ -217,15 +208,15 @@ function onPayloadQueued(x: ControllerWordsWork, { payload }: PayloadQueued): vo
 function multicastMessage(x: ControllerWordsWork, msg: ControllerMessage): void {
   const { config } = x
   const body2 = written(msg)
-  const count = int(div(int(sizeOf(body2) - 1, '90:18'), config.largestPart, '90:17') + 1, '90:17')
+  const count = int(div(int(sizeOf(body2) - 1, '88:18'), config.largestPart, '88:17') + 1, '88:17')
   if (x.asked(0, count === 1)) {
     multicastBody(x, 1, body2)
   } else {
-    for (const i of range(0, int(count - 1, '94:22'), '94:16').items) {
+    for (const i of range(0, int(count - 1, '92:22'), '92:16').items) {
       multicastBody(
         x,
-        int(int(count * mostParts, '96:23') + i, '96:23'),
-        cut(body2, int(i * config.largestPart, '96:56'), int(int(i + 1, '96:81') * config.largestPart, '96:80')),
+        int(int(count * mostParts, '94:23') + i, '94:23'),
+        cut(body2, int(i * config.largestPart, '94:56'), int(int(i + 1, '94:81') * config.largestPart, '94:80')),
       )
     }
   }
@@ -245,8 +236,8 @@ function assemble(x: ControllerWordsWork, body2: string, index: number, count: n
   state.begun = x.wrote(1, dropKeys(state.begun, setOf<NodeId>([peer])))
   if (!x.asked(2, size(before2) === index && index < count)) return // the first fragments were sent on another ring
   // the message exceeds the size limit
-  if (!x.asked(3, sum(before2.items.map(one => sizeOf(one)), '124:10') < largestControllerMessage)) return
-  if (x.asked(4, int(index + 1, '125:8') < count)) {
+  if (!x.asked(3, sum(before2.items.map(one => sizeOf(one)), '122:10') < largestControllerMessage)) return
+  if (x.asked(4, int(index + 1, '123:8') < count)) {
     state.begun = x.wrote(5, put(state.begun, peer, append(before2, body2)))
   } else {
     deliverBody(x, joined(append(before2, body2)), peer)
@@ -262,35 +253,29 @@ function deliverBody(x: ControllerWordsWork, body2: string, peer: NodeId): void 
 const settings: Settings<ControllerWordsConfig> = {
   fields: [
     { name: 'largestPart', shape: { kind: 'int' }, optional: true },
-    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true, deployed: true },
   ],
   defaults: {
     largestPart: () => 262144,
-    awaitsSaves: () => false,
-  },
-  deployed: {
-    awaitsSaves: () => true,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 91, column: 8, text: 'count == 1' },
-  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
-  /* 2 */ { kind: 'when', file, line: 123, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
-  /* 3 */ { kind: 'when', file, line: 124, column: 10, text: 'sum(sizeOf(one) for one in before) < largestControllerMessage', reason: 'the message exceeds the size limit' },
-  /* 4 */ { kind: 'if', file, line: 125, column: 8, text: 'index + 1 < count' },
-  /* 5 */ { kind: 'assign', file, line: 126, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
-  /* 6 */ { kind: 'where', file, line: 75, column: 44, text: 'config.awaitsSaves' },
-  /* 7 */ { kind: 'assign', file, line: 77, column: 7, text: 'unsaved[number] := msg', field: 'unsaved' },
-  /* 8 */ { kind: 'when', file, line: 84, column: 10, text: 'number in unsaved', reason: 'another machine waits for it' },
-  /* 9 */ { kind: 'assign', file, line: 86, column: 5, text: 'unsaved := unsaved - { number }', field: 'unsaved' },
-  /* 10 */ { kind: 'assign', file, line: 104, column: 16, text: 'begun := {}', field: 'begun' },
-  /* 11 */ { kind: 'when', file, line: 106, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
-  /* 12 */ { kind: 'when', file, line: 106, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
-  /* 13 */ { kind: 'if', file, line: 108, column: 8, text: 'pid < mostParts' },
-  /* 14 */ { kind: 'when', file, line: 115, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
-  /* 15 */ { kind: 'when', file, line: 115, column: 57, text: 'group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
+  /* 0 */ { kind: 'if', file, line: 89, column: 8, text: 'count == 1' },
+  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
+  /* 2 */ { kind: 'when', file, line: 121, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
+  /* 3 */ { kind: 'when', file, line: 122, column: 10, text: 'sum(sizeOf(one) for one in before) < largestControllerMessage', reason: 'the message exceeds the size limit' },
+  /* 4 */ { kind: 'if', file, line: 123, column: 8, text: 'index + 1 < count' },
+  /* 5 */ { kind: 'assign', file, line: 124, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
+  /* 6 */ { kind: 'assign', file, line: 75, column: 7, text: 'unsaved[number] := msg', field: 'unsaved' },
+  /* 7 */ { kind: 'when', file, line: 82, column: 10, text: 'number in unsaved', reason: 'another machine waits for it' },
+  /* 8 */ { kind: 'assign', file, line: 84, column: 5, text: 'unsaved := unsaved - { number }', field: 'unsaved' },
+  /* 9 */ { kind: 'assign', file, line: 102, column: 16, text: 'begun := {}', field: 'begun' },
+  /* 10 */ { kind: 'when', file, line: 104, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 11 */ { kind: 'when', file, line: 104, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 12 */ { kind: 'if', file, line: 106, column: 8, text: 'pid < mostParts' },
+  /* 13 */ { kind: 'when', file, line: 113, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
+  /* 14 */ { kind: 'when', file, line: 113, column: 57, text: 'group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -331,7 +316,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   emits: [MulticastShape, AnnouncedShape, AwaitSaveShape, MessageQueuedShape],
   sites,
   rules,
-  configure: (self, given, deployed) => configure(settings, self, given, deployed),
+  configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

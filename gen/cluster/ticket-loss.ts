@@ -376,23 +376,19 @@ export function isIdle(work: SchedulerState, steps: SortedMap<number, Step>, t: 
  * Orders starts and promotions after the probes of resources with the opposite constraint: one needs the ticket, and the other its
  * absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
  *
- * In a `gated` ring, a migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a
+ * A migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a
  * promoted role. The scheduler sees no conflict with an unpromoted instance, but its pending stop hides its role from `cluster/gate`.
  */
-export function afterOpposites(
-  given2: SortedMap<number, Step>,
-  cib: Cib,
-  gated: boolean = false,
-): SortedMap<number, Step> {
+export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
-  const tasks = gated ? setOf<string>([taskStart, taskPromote, taskMigrateTo]) : setOf<string>([taskStart, taskPromote])
+  const tasks = setOf<string>([taskStart, taskPromote, taskMigrateTo])
   for (const o of oppositesIn(cib).items) {
     const others = dependents(cib, o.other)
     const probes = setOf<number>(
       pairs(given2).filter(([id, s]) => has(others, probedResource(s) ?? '')).map(([id, s]) => id),
     )
     const stops = setOf<number>(
-      pairs(given2).filter(([id2, s2]) => gated && taskOf(s2) === taskStop && has(others, roleStepOf(s2).name)).map(
+      pairs(given2).filter(([id2, s2]) => taskOf(s2) === taskStop && has(others, roleStepOf(s2).name)).map(
         ([id2, s2]) => id2
       ),
     )

@@ -4,7 +4,6 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, maker, same } from '../../src/core/value.ts'
 import { type ClusterRequest, ClusterRequestShape, type Grant } from '../cluster/messages.ts'
-import { ticketMembersProtocol } from '../cluster/versions.ts'
 
 /** Converts the requests of the ticket member on the same machine, and those of operators, to cluster requests. */
 
@@ -35,11 +34,9 @@ export type HandAction =
   | 'PrepareRevocation'
   | 'GrantOnStandby'
 
-/** `OlderRing`: a node of an earlier release may host a member of which the others know nothing. */
 export type HandDecision =
   | Rec & { readonly kind: 'OrderByHand'; readonly order: ClusterRequest }
   | Rec & { readonly kind: 'ManagedByMember' }
-  | Rec & { readonly kind: 'OlderRing' }
   | Rec & { readonly kind: 'NotGrantedHere' }
 
 export const TicketSituationShape: RecordShape = {
@@ -75,7 +72,6 @@ export const HandDecisionShape: EnumShape = {
   cases: [
     { name: 'OrderByHand', fields: [{ name: 'order', shape: ClusterRequestShape }] },
     { name: 'ManagedByMember', fields: [] },
-    { name: 'OlderRing', fields: [] },
     { name: 'NotGrantedHere', fields: [] },
   ],
 }
@@ -84,7 +80,6 @@ const LeaseTicket$ = maker<ClusterRequest>('kind', 'ticket', 'validFor', 'standb
 const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ManagedByMember$ = maker<HandDecision>('kind')
 const OrderByHand$ = maker<HandDecision>('kind', 'order')
-const OlderRing$ = maker<HandDecision>('kind')
 const SetTicketStandby$ = maker<ClusterRequest>('kind', 'ticket', 'on')
 const NotGrantedHere$ = maker<HandDecision>('kind')
 const Barrier$ = maker<ClusterRequest>('kind')
@@ -109,7 +104,7 @@ export function ticketOrder(
   if (validFor === null) {
     return SetTicket$({ kind: 'SetTicket', ticket, granted, standby })
   }
-  return unmatched('7:99')
+  return unmatched('6:99')
 }
 
 /** The ticket's entry in `Cib.tickets` after this request: whether it is on standby, or `None` if it is revoked. */
@@ -144,13 +139,12 @@ export function answersStopped(order: ClusterRequest, vacant: boolean | null): b
   return entryAfter(order) === false ? null : vacant ?? false
 }
 
-/** `isManaged` is from `cluster/ticket-members`. A lease proves a member too, also one of an earlier release. */
+/** `isManaged` is from `cluster/ticket-members`. A lease proves a member too. */
 export function decideByHand(
   ticket: string,
   action: HandAction,
   grant: Grant | null,
   isManaged: boolean,
-  protocol: number,
 ): HandDecision {
   if (isManaged) {
     return ManagedByMember$({ kind: 'ManagedByMember' })
@@ -171,9 +165,6 @@ export function decideByHand(
       kind: 'OrderByHand',
       order: SetTicket$({ kind: 'SetTicket', ticket, granted: false, standby: false }),
     })
-  }
-  if (protocol < ticketMembersProtocol) {
-    return OlderRing$({ kind: 'OlderRing' })
   }
   if (action === 'PrepareRevocation') {
     return OrderByHand$({

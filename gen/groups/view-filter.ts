@@ -1204,14 +1204,10 @@ const settings: Settings<ViewFilterConfig> = {
   defaults: {
     enabled: () => false,
     firstName: () => '',
-    opens: () => false,
+    opens: () => true,
     participants: () => null,
     present: () => true,
     uniqueQuorum: () => true,
-    awaitsSaves: () => false,
-  },
-  deployed: {
-    opens: () => true,
     awaitsSaves: () => true,
   },
   requires: [
@@ -1410,7 +1406,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   ],
   sites,
   rules,
-  configure: (self, given, deployed) => configure(settings, self, given, deployed),
+  configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

@@ -726,12 +726,9 @@ const settings: Settings<ViewsConfig> = {
   defaults: {
     group: () => null,
     further: () => emptySet<string>(),
-    opens: () => false,
+    opens: () => true,
     listed: () => emptySet<NodeId>(),
     underWay: () => 1048576,
-  },
-  deployed: {
-    opens: () => true,
   },
   requires: [],
 }
@@ -872,7 +869,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   ],
   sites,
   rules,
-  configure: (self, given, deployed) => configure(settings, self, given, deployed),
+  configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

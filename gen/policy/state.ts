@@ -54,7 +54,6 @@ export type Options = Rec & {
   readonly cancelRemoved: boolean
   readonly placement: PlacementStrategy
   /** pendingTimeout */ readonly pending: number
-  readonly formerPlans: boolean
 }
 
 /**
@@ -427,7 +426,6 @@ export const OptionsShape: RecordShape = {
     { name: 'cancelRemoved', shape: { kind: 'bool' } },
     { name: 'placement', shape: PlacementStrategyShape },
     { name: 'pending', source: 'pendingTimeout', shape: { kind: 'int' } },
-    { name: 'formerPlans', shape: { kind: 'bool' } },
   ],
 }
 
@@ -868,17 +866,17 @@ export function isClusterNode(node: SchedulerNode): boolean {
 /** All resources with this ID: several if it is cloned. */
 export function allNamed(work: SchedulerState, name2: string): List<number> {
   const e = get(work.entries, name2)
-  if (e !== null) return itemAt(work.namesakes, e, '396:14')
+  if (e !== null) return itemAt(work.namesakes, e, '394:14')
   return List.of<number>()
 }
 
 /** The outermost ancestor of a resource, or the resource itself. The search stops below a bundle. */
 export function topOf(work: SchedulerState, r: number): number {
   let at2: number = r
-  for (let turn = 0; itemAt(work.resources, at2, '403:9').parent !==
-    itemAt(work.resources, at2, '403:38').bundle; turn++) {
-    round(turn, 10, '403:3')
-    at2 = itemAt(work.resources, at2, '404:11').parent ?? at2
+  for (let turn = 0; itemAt(work.resources, at2, '401:9').parent !==
+    itemAt(work.resources, at2, '401:38').bundle; turn++) {
+    round(turn, 10, '401:3')
+    at2 = itemAt(work.resources, at2, '402:11').parent ?? at2
   }
   return at2
 }
@@ -893,7 +891,7 @@ export function available(h: SchedulerNode): boolean {
  * resource requires fencing, a clean online node is preferred.
  */
 export function activeNodeOf(work: SchedulerState, r: number): number | null {
-  const resource = itemAt(work.resources, r, '416:18')
+  const resource = itemAt(work.resources, r, '414:18')
   const m = resource.migration
   if (m !== null) {
     if (includes(resource.active, m.source)) {
@@ -907,7 +905,7 @@ export function activeNodeOf(work: SchedulerState, r: number): number | null {
     const h = first(
       new List<number>(
         resource.active.items.filter(
-          h2 => itemAt(work.hosts, h2, '421:58').online && !itemAt(work.hosts, h2, '421:87').unclean
+          h2 => itemAt(work.hosts, h2, '419:58').online && !itemAt(work.hosts, h2, '419:87').unclean
         ),
       ),
     )
@@ -920,16 +918,16 @@ export function activeNodeOf(work: SchedulerState, r: number): number | null {
 export function roleOf(work: SchedulerState, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '430:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '428:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '431:11').members) === 0
-            ? itemAt(work.resources, r, '431:48').role
+        : size(itemAt(work.resources, r, '429:11').members) === 0
+            ? itemAt(work.resources, r, '429:48').role
             : max(
-                new List<number>(itemAt(work.resources, r, '432:38').members.items.map(m => roleOf(work, m))),
-                '432:8',
+                new List<number>(itemAt(work.resources, r, '430:38').members.items.map(m => roleOf(work, m))),
+                '430:8',
               )
     },
-    '429:1',
+    '427:1',
   )
 }
 
@@ -937,16 +935,16 @@ export function roleOf(work: SchedulerState, r: number): number {
 export function nextRoleOf(work: SchedulerState, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '436:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '434:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '437:11').members) === 0
-            ? itemAt(work.resources, r, '437:48').next
+        : size(itemAt(work.resources, r, '435:11').members) === 0
+            ? itemAt(work.resources, r, '435:48').next
             : max(
-                new List<number>(itemAt(work.resources, r, '438:42').members.items.map(m => nextRoleOf(work, m))),
-                '438:8',
+                new List<number>(itemAt(work.resources, r, '436:42').members.items.map(m => nextRoleOf(work, m))),
+                '436:8',
               )
     },
-    '435:1',
+    '433:1',
   )
 }
 
@@ -954,7 +952,7 @@ export function nextRoleOf(work: SchedulerState, r: number): number {
 export function assignedNodesOf(work: SchedulerState, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '442:18')
+      const resource = itemAt(work.resources, r, '440:18')
       if (size(resource.members) === 0) {
         const h = resource.place
         if (h !== null) return List.of<number>(h)
@@ -970,17 +968,17 @@ export function assignedNodesOf(work: SchedulerState, r: number): List<number> {
       }
       return all
     },
-    '441:1',
+    '439:1',
   )
 }
 
 /** The assigned node of a resource, or None unless there is exactly one. */
 export function assignedNodeOf(work: SchedulerState, r: number): number | null {
-  if (size(itemAt(work.resources, r, '460:6').members) === 0) {
-    return itemAt(work.resources, r, '460:47').place
+  if (size(itemAt(work.resources, r, '458:6').members) === 0) {
+    return itemAt(work.resources, r, '458:47').place
   }
   const all = assignedNodesOf(work, r)
-  return size(all) === 1 ? itemAt(all, 0, '462:38') : null
+  return size(all) === 1 ? itemAt(all, 0, '460:38') : null
 }
 
 // The serialised names, for programs that import them.

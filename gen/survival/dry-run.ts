@@ -9,7 +9,6 @@ import { type AgentResult, isProbe, outcomesOf, sorted } from '../cluster/outcom
 import { idleInput, planTransition } from '../cluster/planner.ts'
 import { type Replan, replansAtResult, replansAtStep } from '../cluster/planner/replanning.ts'
 import type { Step, StepCommand } from '../cluster/steps.ts'
-import { protocolVersion } from '../cluster/versions.ts'
 import type { Promotion } from '../policy/cib.ts'
 import { exitOk, statusDone } from '../policy/ocf.ts'
 import type { Fencer } from '../survival/fencer.ts'
@@ -90,7 +89,7 @@ export function replansOf(action: StepCommand, before2: ClusterState, after: Clu
     })
     return concat(
       replansAtStep(action, history),
-      replansAtResult(h, job, ending, true, historyAt(after, h), emptyMap<number, Step>(), protocolVersion),
+      replansAtResult(h, job, ending, true, historyAt(after, h), emptyMap<number, Step>()),
     )
   } else {}
   if (action.kind === 'Forgives') {

@@ -3078,13 +3078,10 @@ const settings: Settings<TicketConfig> = {
     reports: () => false,
     assisted: () => false,
     floating: () => false,
-    inquires: () => false,
+    inquires: ({ config }) => config.keeps === 'Registry',
     positions: () => emptyMap<NodeId, number>(),
     addresses: () => emptyMap<NodeId, string>(),
     volatile: () => false,
-  },
-  deployed: {
-    inquires: ({ config }) => config.keeps === 'Registry',
   },
   requires: [
     {
@@ -3695,7 +3692,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   ],
   sites: sitesOfTicket,
   rules,
-  configure: (self, given, deployed) => configure(settings, self, given, deployed),
+  configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch, left) => takeStep(rules, context, state, input, watch, left),
   quick: quickStep(rules, copy, settle),

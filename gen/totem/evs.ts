@@ -1625,9 +1625,6 @@ const settings: Settings<EvsConfig> = {
     answersStaleJoins: () => false,
     safe: () => false,
     renewAt: () => 2000000000,
-    reserve: () => 0,
-  },
-  deployed: {
     reserve: () => 64,
   },
   requires: [
@@ -1964,7 +1961,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   ],
   sites,
   rules,
-  configure: (self, given, deployed) => configure(settings, self, given, deployed),
+  configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy, settle),

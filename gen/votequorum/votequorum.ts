@@ -1420,11 +1420,8 @@ const settings: Settings<VotequorumConfig> = {
     expectedVotesTracking: () => false,
     device: () => null,
     promises: () => 'Manual',
-    speaking: () => 'AtOnce',
-    steadyDevice: () => false,
-  },
-  deployed: {
     speaking: () => 'Synchronised',
+    steadyDevice: () => false,
   },
   requires: [
     {
@@ -1721,7 +1718,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   ],
   sites,
   rules,
-  configure: (self, given, deployed) => configure(settings, self, given, deployed),
+  configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

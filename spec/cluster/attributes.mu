@@ -24,7 +24,7 @@ signal AttributeUpdated(id: int, result: UpdateResult)
 /// Requests an update for an offline node, as Pacemaker's tools allow it. Only queries see the value, and only until that node joins.
 signal UpdateOfflineAttribute(id: int, update: AttributeUpdate)
 
-/// The `since` of such an update. No member has this incarnation, so a member of an earlier release ignores the update.
+/// The `since` of such an update. No member has this incarnation.
 const whileOffline: int = -1
 
 /// The limit on the updates of one node that the ring has not ordered yet.

@@ -15,8 +15,8 @@ type EditDescription as "Remark" = { at: int, summary: text, undo: text, bytes: 
 
 /// An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
 /// the resources whose parameters it changes. `resolves`: the configurations that were kept on disk after losing a conflict are
-/// deleted. The XML includes the standby state of every node, so an edit that changes it clears the overrides made by `SetStandby`.
-/// `bytes` estimates by how much the edit enlarges the stored state.
+/// deleted. The XML includes the standby state of every node, so an edit that changes it clears `Configuration.standby`.
+/// Nothing reads `bytes`, but protocol 11 has that field.
 type Edit = {
   token: text,
   base: Revision,

@@ -47,6 +47,6 @@ message RemoteCommand as "Direct"(
 /// To the parent: a report.
 message SendReport as "Render"(session as "tenure": RemoteSession, report as "account": RemoteReport)
 /// To the parent, before a `WholeState` and at each change: the stops that have announced a restart to an agent that asks for settling
-/// stops (see `cluster/recovery`). `SettleStop` orders one. Releases before 0.6.0 drop both.
+/// stops (see `cluster/recovery`). `SettleStop` orders one.
 message RestartsPromised(session: RemoteSession, stops: set<Job>)
 message SettleStop(session: RemoteSession, job: Job, notice: RecoveryHint)

@@ -60,8 +60,7 @@ machine RemoteNodes {
     current: Ring = Ring(rep: self, seq: 0)
     /// Its members.
     peers: set<Node> = {}
-    /// Members that have shown on this ring that their release supports satellites in the CIB. Other releases would regard the
-    /// satellites' resources as stopped.
+    /// The members that have shown on this ring that they track the satellites of the CIB.
     capable: set<Node> = {}
     /// Satellites whose grace period has ended; `None` until this partition may fence, a satellite reports, or a member supplies a set.
     overdue: set<Node>? = None
@@ -194,8 +193,7 @@ machine RemoteNodes {
       become Tracking
       overdue := agreed
       vetted := vouched
-      // The first satellite was added on this ring, so no `OverdueSatellites` were exchanged. A round of `StoredAck` shows the members'
-      // support instead.
+      // The first satellite was added on this ring, so no `OverdueSatellites` were exchanged. A round of `StoredAck` takes their place.
       if capable != peers { beginRound() }
     }
     let added = satellites - listed

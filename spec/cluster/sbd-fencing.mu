@@ -15,16 +15,12 @@ fn announcesSbd(runs: bool, leavesResources: bool): bool = runs and not leavesRe
 fn sbdNodesAfter(known: set<Node>, announced: map<Node, bool>): set<Node> =
   known - keys(announced) + { n for n, runs in announced where runs }
 
-/// A member's attributes. An empty `known` is not announced, and a node of release 0.2.0 announces none.
-type SbdAnnouncement = { runs: bool, known: set<Node>? }
+/// A member's attributes.
+type SbdAnnouncement = { runs: bool, known: set<Node> }
 
 /// The nodes of `known` that are members, or that every member has last seen with sbd.
 fn agreedSbdNodes(known: set<Node>, members: map<Node, SbdAnnouncement>): set<Node> =
-  { n for n in known where n in keys(members) or forall _, member in members: vouchesFor(member, n) }
-
-/// A member that runs sbd knows at least itself. So if it has no list, it is of the older release, and must not prevent fencing.
-fn vouchesFor(member: SbdAnnouncement, node: Node): bool =
-  if member.known is Some(known) then node in known else member.runs
+  { n for n in known where n in keys(members) or forall _, member in members: n in member.known }
 
 /// Whether a call of an sbd device can prove what it reports. Queries and unfencing claim no reset.
 fn mayCallSbd(action: text, target: Node, sbdNodes: set<Node>): bool =

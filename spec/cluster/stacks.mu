@@ -62,8 +62,6 @@ machine ControllerWords {
   config {
     /// The fragment size, in bytes.
     largestPart: int = 262_144
-    /// Whether the messages of `savedBefore` wait for their saves.
-    awaitsSaves: bool = false deployed true
   }
   state {
     /// For each sender, the fragments received so far of its current message.
@@ -72,7 +70,7 @@ machine ControllerWords {
     unsaved: map<int, ControllerMessage> = {}
   }
   on Announce(msg) {
-    if savedBefore(msg) is Some(owner) and config.awaitsSaves {
+    if savedBefore(msg) is Some(owner) {
       let number = min(keys(unsaved) + { 0 }) - 1
       unsaved[number] := msg
       emit AwaitSave(owner, number)

@@ -8,19 +8,8 @@ type Config = Readonly<Record<string, Value>>
 function deployedConfig(machine: AnyMachine, { self, config }: Context<unknown>): Config | string {
   const isOwn = ([name]: readonly [string, Value]): boolean =>
     !machine.config.some(one => one.name === name && one.deployed)
-  const made = machine.configure(self, Object.fromEntries(Object.entries(config as Config).filter(isOwn)), true)
+  const made = machine.configure(self, Object.fromEntries(Object.entries(config as Config).filter(isOwn)))
   return 'refused' in made ? made.refused.join('; ') : (made.config as Config)
-}
-
-/** The same node with the `deployed` value of each setting that has one. */
-export function asDeployed(node: Node): Node {
-  const contexts = node.contexts.map((context, i) => {
-    const machine = node.stack.machines[i] as AnyMachine
-    const config = deployedConfig(machine, context)
-    if (typeof config === 'string') throw new Error(`${machine.name}: ${config}`)
-    return { self: context.self, config }
-  })
-  return { ...node, contexts }
 }
 
 /** The settings, as `Machine.setting`, that lack their `deployed` value on some of these nodes. */

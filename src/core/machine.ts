@@ -80,7 +80,7 @@ export interface StateField extends Field {
 export interface ConfigField extends Field {
   /** Whether the field has a default. */
   readonly optional: boolean
-  /** It has a `deployed` value. */
+  /** Its default is `deployed`: the value that real nodes have. */
   readonly deployed?: true
 }
 
@@ -110,12 +110,8 @@ export interface Machine<C = unknown, S extends MachineState = MachineState, V e
   readonly sites: readonly Site[]
   /** The `file:line` of the machine's first `oneOf`, if it has one. */
   readonly choosesAt?: string
-  /** Fills in defaults and checks each `require`. A refusal lists the reasons that the spec gives. With `deployed`, those values come before the defaults. */
-  readonly configure: (
-    self: NodeId,
-    given: Readonly<Record<string, unknown>>,
-    deployed?: boolean,
-  ) => { config: C } | { refused: string[] }
+  /** Fills in defaults and checks each `require`. A refusal lists the reasons that the spec gives. */
+  readonly configure: (self: NodeId, given: Readonly<Record<string, unknown>>) => { config: C } | { refused: string[] }
   /** Returns the state before `start`. After a restart, the durable fields are taken from `kept`. */
   readonly initial: (context: Context<C>, kept?: S) => S
   readonly step: (context: Context<C>, state: S, input: Input, watch?: Watch, left?: Left) => Step<S>

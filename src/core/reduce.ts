@@ -56,8 +56,6 @@ export interface Settings<C> {
   readonly fields: readonly ConfigField[]
   /** The defaults of optional fields. `x.config` holds the fields that are declared earlier. */
   readonly defaults: Readonly<Record<string, (x: Given<C>) => unknown>>
-  /** The `deployed` values, likewise. */
-  readonly deployed?: Readonly<Record<string, (x: Given<C>) => unknown>>
   readonly requires: readonly { readonly holds: (x: Given<C>) => boolean; readonly reason: string }[]
 }
 
@@ -66,10 +64,8 @@ export function configure<C>(
   settings: Settings<C>,
   self: NodeId,
   given: Readonly<Record<string, unknown>>,
-  deployed = false,
 ): { config: C } | { refused: string[] } {
-  const { fields, requires } = settings
-  const defaults = deployed ? { ...settings.defaults, ...settings.deployed } : settings.defaults
+  const { fields, defaults, requires } = settings
   const unknown = Object.keys(given).filter(name => !fields.some(field => field.name === name))
   const refused = unknown.map(name => `unknown setting ${name}`)
   const config: Fields = {}

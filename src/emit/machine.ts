@@ -217,9 +217,9 @@ function emitSettings(machine: TMachine, file: File, names: MachineNames): Doc {
       ...(field.deployed ? ['deployed: true'] : []),
     ]),
   )
-  const valuesOf = (kind: 'initial' | 'deployed'): Doc[] =>
-    machine.config.flatMap(({ name, [kind]: expr }) => (expr ? [[`${property(name)}: `, thunk(expr)] as Doc] : []))
-  const deployed = valuesOf('deployed')
+  const defaults = machine.config.flatMap(({ name, initial }) =>
+    initial ? [[`${property(name)}: `, thunk(initial)] as Doc] : [],
+  )
   const requires = machine.requires.map(one =>
     record([['holds: ', thunk(one.condition)], `reason: ${quoted(one.reason)}`]),
   )
@@ -229,8 +229,7 @@ function emitSettings(machine: TMachine, file: File, names: MachineNames): Doc {
     ' = ',
     table([
       ['fields: ', rows('[', fields, ']')],
-      ['defaults: ', rows('{', valuesOf('initial'), '}')],
-      ...(deployed.length > 0 ? [['deployed: ', rows('{', deployed, '}')]] : []),
+      ['defaults: ', rows('{', defaults, '}')],
       ['requires: ', rows('[', requires, ']')],
     ]),
   ]
@@ -299,7 +298,6 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
   const sites = file.own(`sites ${machine.name}`)
   const phaseLocal = machine.state.some(field => field.phases !== undefined)
   const given = `context, state, input, watch${readsRemainingTime(machine) ? ', left' : ''}`
-  const configuring = `self, given${machine.config.some(field => field.deployed) ? ', deployed' : ''}`
   const hash = file.context.isShipped
     ? `${file.useFrom(`gen/${hashTable}`, '$hashes')}[${hashKey(machine)}]`
     : quoted(machine.hash)
@@ -315,7 +313,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
     sites === 'sites' ? sites : `sites: ${sites}`,
     ...(about.choosesAt === undefined ? [] : [`choosesAt: ${quoted(about.choosesAt)}`]),
     rules === 'rules' ? rules : `rules: ${rules}`,
-    `configure: (${configuring}) => ${file.use('configure')}(${settings}, ${configuring})`,
+    `configure: (self, given) => ${file.use('configure')}(${settings}, self, given)`,
     `initial: (context, kept) => ${file.use('firstState')}(${rules}, context, kept)`,
     `step: (${given}) => ${file.use('takeStep')}(${rules}, ${given})`,
     `quick: ${file.use('quickStep')}(${rules}, ${copy}${phaseLocal ? `, ${file.own(`settle ${machine.name}`)}` : ''})`,

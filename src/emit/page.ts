@@ -125,8 +125,8 @@ function initialText(machine: TMachine, name: string, kinds: readonly string[]):
   for (const part of machine.decl.parts) {
     if (!kinds.includes(part.kind) || !('fields' in part)) continue
     const found = part.fields.find(field => field.name.text === name)
-    const deployed = found?.deployed ? `, deployed ${code(formatExpr(found.deployed))}` : ''
-    if (found?.initial) return code(formatExpr(found.initial)) + deployed
+    if (found?.deployed) return `deployed ${code(formatExpr(found.deployed))}`
+    if (found?.initial) return code(formatExpr(found.initial))
   }
   return ''
 }

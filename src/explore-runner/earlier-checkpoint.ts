@@ -1,7 +1,7 @@
 import type { AnyMachine } from '../core/machine.ts'
 import { close } from '../explore/model/close.ts'
 import { belongsTo, type Checkpoint, machinesIn } from '../explore/results/checkpoint.ts'
-import type { TModel, TProgram } from '../lang/typed.ts'
+import type { TGroup, TModel, TProgram } from '../lang/typed.ts'
 import { earlierRelease } from '../spec-loader/earlier.ts'
 import { linkMachines, modelsOf, readSources, type Source, shippedFolder } from '../spec-loader/load.ts'
 
@@ -13,16 +13,32 @@ export interface Explorable {
   readonly machineOf: (name: string) => AnyMachine
 }
 
-/** Finds a shipped model in the earlier release that wrote a checkpoint. Returns `undefined` if today's matches, or none does. */
+/**
+ * Finds the model as the earlier release that wrote a checkpoint had it: with that release's settings, or for a shipped model with
+ * its text too. Returns `undefined` if today's matches, or none does.
+ */
 export async function earlierModel(checkpoint: Checkpoint, today: Explorable): Promise<Explorable | undefined> {
-  const fits = ({ models, program, machineOf }: Explorable) =>
+  const fits = ({ models, program, machineOf }: Explorable): boolean =>
     models.some(model => belongsTo(checkpoint, close(model, program, machineOf)))
   if (today.models[0]?.name !== checkpoint.model || fits(today)) return undefined
+  if (fits(withFormerDefaults(today))) return withFormerDefaults(today)
   const shipped = new Set(readSources(shippedFolder()).map(one => one.text))
   if (!today.sources.every(one => shipped.has(one.text))) return undefined
   const { program, sources = [] } = (await earlierRelease(checkpoint.model, machinesIn(checkpoint))) ?? {}
   const model = program && modelsOf(program).get(checkpoint.model)
   if (!model) return undefined
   const earlier = { models: [model], program, sources, machineOf: await linkMachines(program) }
-  return fits(earlier) ? earlier : undefined
+  return [earlier, withFormerDefaults(earlier)].find(fits)
+}
+
+/** Up to 0.7.0, a model without `deployed settings` had the default in front of each `deployed` value. */
+function withFormerDefaults(explorable: Explorable): Explorable {
+  const former = (group: TGroup): TGroup => {
+    const configs = group.stack.machines.map(({ name, config }) => {
+      const defaults = config.flatMap(one => (one.formerDefault ? [{ name: one.name, value: one.formerDefault }] : []))
+      return [name, [...defaults, ...(group.configs.get(name) ?? [])]] as const
+    })
+    return { ...group, configs: new Map(configs) }
+  }
+  return { ...explorable, models: explorable.models.map(model => ({ ...model, groups: model.groups.map(former) })) }
 }

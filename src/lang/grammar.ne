@@ -91,8 +91,8 @@ inPhases -> "in" Names {% d => d[1] %}
 binds -> "(" bind ("," bind):* ")" {% d => list(d[1], d[2]) %}
 bind -> word (":" word):? {% d => node(d, { field: d[0], name: d[1] ? d[1][1] : d[0] }) %}
 fields -> (field (",":? field):*):? {% d => (d[0] ? list(d[0][0], d[0][1]) : none) %}
-field -> %name ("as" %text):? ":" type ("=" expr ("deployed" expr):?):?
-        {% d => documented(d, { name: declared([ident(d[0]), d[1]]), type: d[3], initial: maybe(d[4], 1), deployed: d[4]?.[2]?.[1] }) %}
+field -> %name ("as" %text):? ":" type ("=" expr):? ("deployed" expr):?
+        {% d => documented(d, { name: declared([ident(d[0]), d[1]]), type: d[3], initial: maybe(d[4], 1), deployed: maybe(d[5], 1) }) %}
 property -> ("always" | "sometimes" | "eventually") severity:? word ":" expr
         {% d => documented(d, { kind: 'property', temporal: d[0][0].text, severity: d[1]?.[0].text, name: d[2], condition: d[4] }) %}
       | "eventually" severity:? word each ":" expr

@@ -28,7 +28,7 @@ export type ModelPart =
     })
   | (Documented & { readonly kind: 'world'; readonly clauses: readonly WorldClause[] })
   | (Documented & { readonly kind: 'monitors'; readonly names: readonly Ident[] })
-  /** `deployed settings`: a setting that the model does not give has its `deployed` value. */
+  /** `deployed settings`, which states what is true of every model. */
   | (Documented & { readonly kind: 'deployed' })
   | (Documented & { readonly kind: 'fair'; readonly strength: 'weak' | 'strong'; readonly words: readonly Ident[] })
   | (Documented & { readonly kind: 'expect'; readonly outcomes: readonly Outcome[] })

@@ -300,8 +300,10 @@ export interface TField {
   readonly span: Span
   /** A setting without a default is required. */
   readonly initial?: TExpr
-  /** The value that a setting has on real nodes, where that differs from its default. */
-  readonly deployed?: TExpr
+  /** `initial` is the value that real nodes have. */
+  readonly deployed?: true
+  /** A default in front of `deployed`. Only the checkpoints of releases up to 0.7.0 were searched with it. */
+  readonly formerDefault?: TExpr
 }
 
 export interface TStateField extends TField {

@@ -14,8 +14,6 @@ export interface TModel {
   readonly doc: readonly string[]
   /** Node ids are given out from 1, in the order of these groups. */
   readonly groups: readonly TGroup[]
-  /** `deployed settings`. */
-  readonly isDeployed?: true
   readonly world: TWorld
   readonly monitors: readonly TMachine[]
   readonly properties: readonly TModelProperty[]

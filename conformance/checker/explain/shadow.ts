@@ -100,7 +100,8 @@ export function shadowOf(machine: AnyMachine, self: NodeId, implementation: Impl
   const peers = setOf([self, self === 1 ? 2 : 1])
   // corosync never renews a ring.
   const differences = implementation === 'corosync' && { answersStaleJoins: true, renewAt: 2 ** 32 }
-  const made = machine.configure(self, { peers, ...differences })
+  // A capture shows no saves.
+  const made = machine.configure(self, { peers, reserve: 0, ...differences })
   return 'refused' in made ? undefined : { self, machine, context: { self, config: made.config }, steps: 0 }
 }
 

@@ -65,7 +65,7 @@ async function bundled(reader: Reader): Promise<void> {
     `import { configureNode, initialState, mapOf, nodeStep, rec, setOf } from 'muster-ha/core'
     import { OverViews } from './gen/leader.js'
     import './src/step.js'
-    const node = configureNode(OverViews, 1, { Votequorum: { votes: mapOf([[1, 1]]) } })
+    const node = configureNode(OverViews, 1, { Votequorum: { votes: mapOf([[1, 1]]), speaking: 'AtOnce' } })
     const signal = rec({ kind: 'QuorumChanged', quorate: true, members: setOf([1]), total: 1, quorum: 1, expected: 1 })
     const { state } = nodeStep(node, initialState(node), { kind: 'start' })
     console.log(JSON.stringify(nodeStep(node, state, { kind: 'signal', signal }).state[1]))`,

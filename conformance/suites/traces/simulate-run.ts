@@ -47,6 +47,7 @@ export function simulateRun(
       hold: 75,
       consensus: 480,
       seqnoUnchanged: 3,
+      reserve: 0,
       ...timeouts,
     },
     Totempg: { wire: false },

@@ -76,4 +76,4 @@ export const DelayedPlanShape: EnumShape = {
 /** How long one member lets plans delay the stops for a lost ticket. The members may be slow in turn. */
 export const longestTicketWait: number = 3000
 
-export const longestPlanWait: number = int(longestStall - 5000, '28:35')
+export const longestPlanWait: number = int(longestStall - 5000, '27:35')

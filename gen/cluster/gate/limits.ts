@@ -10,11 +10,9 @@ import {
   get,
   has,
   indices,
-  meets,
   merge,
   negate,
   size,
-  subset,
   union,
 } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
@@ -32,7 +30,7 @@ import {
   TicketShape,
 } from '../../policy/cib.ts'
 import { type Opposites, OppositesShape, oppositesIn, unownedIn } from '../../policy/constraints/unowned.ts'
-import { taskDemote, taskMonitor, taskStop } from '../../policy/ocf.ts'
+import { taskMonitor, taskStop } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { promoted, started, stopped } from '../../policy/state.ts'
 import { attributesOf } from '../../policy/unpack/nodes.ts'
@@ -62,7 +60,6 @@ const { int, itemAt, max, min, range, valueAt } = partialOps(file)
  * that is found and stopped through its `container`.
  * - `isCountedOnline`: `most` applies at least to the nodes that are online. `requires` does not lift that.
  * - `recoverable`: the highest role that `no-quorum-policy` lets a partition without quorum recover.
- * - `ignoredFailures`, `fencesAfterStop`: the tasks with `on-fail=ignore`, and whether a failed stop is fenced. Only `inferredRoleAt` reads them.
  * - `locations`, `tickets`, `unowned`, `opposites`: the constraints on the resource and on its parents.
  */
 export type Limits = Rec & {
@@ -71,11 +68,9 @@ export type Limits = Rec & {
   readonly isCounted: boolean
   readonly isCountedOnline: boolean
   readonly fencing: boolean
-  readonly fencesAfterStop: boolean
   readonly needsQuorum: boolean
   readonly recoverable: number
   readonly probes: boolean
-  readonly ignoredFailures: SortedSet<string>
   readonly locations: List<Location>
   readonly tickets: List<Ticket>
   readonly unowned: List<Ticket>
@@ -92,11 +87,9 @@ export const LimitsShape: RecordShape = {
     { name: 'isCounted', shape: { kind: 'bool' } },
     { name: 'isCountedOnline', shape: { kind: 'bool' } },
     { name: 'fencing', shape: { kind: 'bool' } },
-    { name: 'fencesAfterStop', shape: { kind: 'bool' } },
     { name: 'needsQuorum', shape: { kind: 'bool' } },
     { name: 'recoverable', shape: { kind: 'int' } },
     { name: 'probes', shape: { kind: 'bool' } },
-    { name: 'ignoredFailures', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'locations', shape: { kind: 'list', of: LocationShape } },
     { name: 'tickets', shape: { kind: 'list', of: TicketShape } },
     { name: 'unowned', shape: { kind: 'list', of: TicketShape } },
@@ -110,11 +103,9 @@ const Limits$ = maker<Limits>(
   'isCounted',
   'isCountedOnline',
   'fencing',
-  'fencesAfterStop',
   'needsQuorum',
   'recoverable',
   'probes',
-  'ignoredFailures',
   'locations',
   'tickets',
   'unowned',
@@ -126,13 +117,13 @@ export function limitsOf(cib: Cib, name2: string): Limits {
   const family = lineage(
     cib,
     min(
-      new List<number>(indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '41:74').name === name2)),
-      '41:29',
+      new List<number>(indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '38:74').name === name2)),
+      '38:29',
     ),
   )
-  const entry = itemAt(cib.resources, max(family, '42:29'), '42:15')
-  const top = itemAt(cib.resources, min(family, '43:27'), '43:13')
-  const clone = metaAttributes(cib, setOf<number>([min(family, '44:37')]))
+  const entry = itemAt(cib.resources, max(family, '39:29'), '39:15')
+  const top = itemAt(cib.resources, min(family, '40:27'), '40:13')
+  const clone = metaAttributes(cib, setOf<number>([min(family, '41:37')]))
   const instances: number = top.sort === 'Clone' ? Math.max(0, scoreValue(clone, 'clone-max', size(cib.nodes))) : 1
   const isUnique = top.sort === 'Clone' && isGloballyUnique(cib, top, clone)
   const isPromotable = top.sort === 'Clone' && boolValue(clone, 'promotable', false)
@@ -142,7 +133,7 @@ export function limitsOf(cib: Cib, name2: string): Limits {
   const isCountedOnline = entry.class !== 'stonith' && !has(meta, '#container')
   return Limits$({
     numbers: isUnique
-      ? setOf<number | null>(range(0, int(instances - 1, '53:56'), '53:50').items.map(i => i))
+      ? setOf<number | null>(range(0, int(instances - 1, '50:56'), '50:50').items.map(i => i))
       : setOf<number | null>([null]),
     most: mapOf<number, number>(
       [
@@ -156,15 +147,9 @@ export function limitsOf(cib: Cib, name2: string): Limits {
     isCounted: isCountedOnline && !(fencing && among<string>(requires, 'quorum', 'nothing')),
     isCountedOnline,
     fencing,
-    fencesAfterStop: fencing && subset(onFailValues(cib, entry, taskStop), setOf<string>(['', 'fence'])),
     needsQuorum: requires !== 'nothing' && quorumPolicyOf(cib) !== 'ignore',
     recoverable: recoverableRole(cib),
     probes: boolValue(merged(cib.settings, emptyContext), 'enable-startup-probes', true),
-    ignoredFailures: setOf<string>(
-      List.of<string>(taskMonitor, taskDemote, taskStop).items.filter(
-        task => meets(onFailValues(cib, entry, task), setOf<string>(['ignore', 'nothing']))
-      ),
-    ),
     locations: locationsOn(cib, family),
     tickets: new List<Ticket>(dependencies(cib).items.filter(t => has(family, t.resource))),
     unowned: new List<Ticket>(unownedIn(cib).items.filter(t2 => has(family, t2.resource))),
@@ -191,10 +176,10 @@ export function contextOf(entry: ResourceEntry): RuleContext {
 
 /** The meta-attributes of the innermost of these nested resources. */
 export function metaAttributes(cib: Cib, family: SortedSet<number>): SortedMap<string, Value> {
-  const context = contextOf(itemAt(cib.resources, max(family, '91:41'), '91:27'))
+  const context = contextOf(itemAt(cib.resources, max(family, '82:41'), '82:27'))
   let all: SortedMap<string, Value> = merged(cib.resourceDefaults, context)
   for (const e of family.items) {
-    all = merge(all, merged(itemAt(cib.resources, e, '93:41').meta, context))
+    all = merge(all, merged(itemAt(cib.resources, e, '84:41').meta, context))
   }
   return all
 }
@@ -216,12 +201,12 @@ export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): Sort
  */
 export function isFailureWaived(cib: Cib, name2: string, task: string): boolean {
   const named = new List<number>(
-    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '111:56').name === name2),
+    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '102:56').name === name2),
   )
   if (size(named) === 0) {
     return false
   }
-  const entry = itemAt(cib.resources, itemAt(named, 0, '113:29'), '113:15')
+  const entry = itemAt(cib.resources, itemAt(named, 0, '104:29'), '104:15')
   const context = alter(contextOf(entry), { operation: task, interval: 0 })
   const own = first(
     new List<SortedMap<string, Value>>(
@@ -236,7 +221,7 @@ export function isFailureWaived(cib: Cib, name2: string, task: string): boolean 
     'ignore',
     'nothing',
   ) ||
-    task === taskStop && has(metaAttributes(cib, lineage(cib, itemAt(named, 0, '120:80'))), '#container')
+    task === taskStop && has(metaAttributes(cib, lineage(cib, itemAt(named, 0, '111:80'))), '#container')
 }
 
 export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location> {
@@ -266,7 +251,7 @@ export function scoreOn(l: Location, node: NodeEntry): number | null {
   }
   const name2 = l.attribute
   if (name2 === null) return l.score
-  return has(attributes, name2) ? valueAt(attributes, name2, '137:46').score : null
+  return has(attributes, name2) ? valueAt(attributes, name2, '128:46').score : null
 }
 
 /** Whether `resource-discovery=exclusive` confines the resource to other nodes. */

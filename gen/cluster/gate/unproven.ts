@@ -3,8 +3,7 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import { emptyMap, emptySet, get, keepKeys, keepPairs, keysOf, pairs, put, size, union } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
-import type { RecordShape } from '../../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import { instanceOf } from '../../cluster/cleanup.ts'
 import { isFencingEnabled } from '../../cluster/gate/limits.ts'
 import { type RoleRecord, recordedHolders, roleIn } from '../../cluster/gate/roles.ts'
@@ -23,23 +22,6 @@ import { promoted, started, stopped } from '../../policy/state.ts'
 const file = 'spec/cluster/gate/unproven.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** An older member has joined, and its ring does not count that the resource may be active on these nodes. */
-export type RolesDropped = Rec & {
-  readonly kind: 'RolesDropped'
-  readonly resource: string
-  readonly nodes: SortedSet<NodeId>
-}
-
-export const RolesDroppedShape: RecordShape = {
-  kind: 'record',
-  name: 'RolesDropped',
-  tag: true,
-  fields: [
-    { name: 'resource', shape: { kind: 'text' } },
-    { name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } },
-  ],
-}
-
 /** Whether an online node's history shows the instance as active, without a failed action. */
 export function isAccountedFor(node: NodeEntry, instance: Instance): boolean {
   return isOnline(node) &&
@@ -57,7 +39,7 @@ export function unprovenRoles(
 ): SortedMap<NodeId, SortedMap<Instance, RoleRecord>> {
   let table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> = emptyMap<NodeId, SortedMap<Instance, RoleRecord>>()
   for (const [n, records] of pairs(keepKeys(roles, keysOf(cluster.hosts)))) {
-    const node = itemAt(cluster.cib.nodes, valueAt(cluster.hosts, n, '26:34'), '26:16')
+    const node = itemAt(cluster.cib.nodes, valueAt(cluster.hosts, n, '23:34'), '23:16')
     if (isOnline(node) || isClean(node) && isFencingEnabled(cluster.cib)) {
       const unproven = keepPairs(records, (i, r) => roleIn(r) > stopped && !isAccountedFor(node, i))
       if (size(unproven) !== 0) {

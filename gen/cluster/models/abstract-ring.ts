@@ -59,7 +59,6 @@ import {
   AnnouncedShape,
   type ControllerMessage,
   ControllerMessageShape,
-  reportIn,
 } from '../../cluster/messages.ts'
 import {
   type PoweredOff,
@@ -456,7 +455,7 @@ export function isRound(msg: ControllerMessage): boolean {
   return msg.kind === 'Offers' ||
     msg.kind === 'CommitOffer' ||
     msg.kind === 'RevisionStored' ||
-    reportIn(msg) !== null ||
+    msg.kind === 'StatusReport' ||
     msg.kind === 'Applied' ||
     msg.kind === 'RequestStored' ||
     msg.kind === 'Misses' ||

@@ -54,8 +54,8 @@ export function migratingDevice(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '71:3'), { class: 'stonith' }),
-        '71:3',
+        alter(itemAt(given3.cib.resources, 0, '73:3'), { class: 'stonith' }),
+        '73:3',
       ),
     }),
   })
@@ -159,15 +159,15 @@ const settings: Settings<InstancesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 28, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 1 */ { kind: 'if', file, line: 34, column: 8, text: 'job.task == taskStart' },
-  /* 2 */ { kind: 'assign', file, line: 34, column: 32, text: 'active := active + { label }', field: 'active' },
-  /* 3 */ { kind: 'if', file, line: 35, column: 8, text: 'job.task == taskStop' },
-  /* 4 */ { kind: 'assign', file, line: 35, column: 31, text: 'active := active - { label }', field: 'active' },
-  /* 5 */ { kind: 'if', file, line: 36, column: 8, text: 'job.task != taskMonitor' },
-  /* 6 */ { kind: 'assign', file, line: 36, column: 34, text: 'tasks[label] := (get(tasks, label) ?? {}) + { job.task }', field: 'tasks' },
-  /* 7 */ { kind: 'assign', file, line: 39, column: 19, text: 'recorded := Some(label)', field: 'recorded' },
-  /* 8 */ { kind: 'assign', file, line: 40, column: 17, text: 'recorded := None', field: 'recorded' },
+  /* 0 */ { kind: 'assign', file, line: 29, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 1 */ { kind: 'if', file, line: 35, column: 8, text: 'job.task == taskStart' },
+  /* 2 */ { kind: 'assign', file, line: 35, column: 32, text: 'active := active + { label }', field: 'active' },
+  /* 3 */ { kind: 'if', file, line: 36, column: 8, text: 'job.task == taskStop' },
+  /* 4 */ { kind: 'assign', file, line: 36, column: 31, text: 'active := active - { label }', field: 'active' },
+  /* 5 */ { kind: 'if', file, line: 37, column: 8, text: 'job.task != taskMonitor' },
+  /* 6 */ { kind: 'assign', file, line: 37, column: 34, text: 'tasks[label] := (get(tasks, label) ?? {}) + { job.task }', field: 'tasks' },
+  /* 7 */ { kind: 'assign', file, line: 40, column: 19, text: 'recorded := Some(label)', field: 'recorded' },
+  /* 8 */ { kind: 'assign', file, line: 41, column: 17, text: 'recorded := None', field: 'recorded' },
 ]
 
 const rules: Rules<InstancesConfig, InstancesState> = {

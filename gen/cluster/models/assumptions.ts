@@ -60,10 +60,10 @@ export function requiringQuorum(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '58:3'), {
+        alter(itemAt(given3.cib.resources, 0, '60:3'), {
           meta: set(mapOf<string, Value>([['requires', value('quorum', null, null)]])),
         }),
-        '58:3',
+        '60:3',
       ),
     }),
   })
@@ -78,12 +78,12 @@ export function ignoringFailedStop(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '75:3'), {
+        alter(itemAt(given3.cib.resources, 0, '77:3'), {
           operations: List.of<Operation>(
             Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<NameValueSet>() }),
           ),
         }),
-        '75:3',
+        '77:3',
       ),
     }),
   })
@@ -153,7 +153,7 @@ const settings: Settings<CarelessOperatorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 32, column: 8, text: 'config.faultyAgent' },
+  /* 0 */ { kind: 'if', file, line: 33, column: 8, text: 'config.faultyAgent' },
 ]
 
 const rules: Rules<CarelessOperatorConfig, CarelessOperatorState> = {

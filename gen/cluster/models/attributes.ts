@@ -135,7 +135,7 @@ function react(name: string): Reaction<AttributeCallsWork> {
 
 function onAttributeUpdated(x: AttributeCallsWork): void {
   const { state } = x
-  state.answers = x.wrote(1, int(state.answers + 1, '49:36'))
+  state.answers = x.wrote(1, int(state.answers + 1, '50:36'))
 }
 
 function onSetScore(x: AttributeCallsWork, { node }: SetScore): void {
@@ -184,7 +184,7 @@ function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
 
 function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
   const { state } = x
-  state.calls = x.wrote(0, int(state.calls + 1, '41:14'))
+  state.calls = x.wrote(0, int(state.calls + 1, '42:14'))
   x.emit(UpdateAttribute$({ kind: 'UpdateAttribute', id: state.calls, update: given2 }))
 }
 
@@ -214,16 +214,16 @@ const settings: Settings<AttributeCallsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 41, column: 5, text: 'calls := calls + 1', field: 'calls' },
-  /* 1 */ { kind: 'assign', file, line: 49, column: 25, text: 'answers := answers + 1', field: 'answers' },
-  /* 2 */ { kind: 'if', file, line: 55, column: 8, text: 'job.task == taskPromote' },
-  /* 3 */ { kind: 'if', file, line: 56, column: 8, text: 'job.task == taskStart and config.atStart' },
-  /* 4 */ { kind: 'when', file, line: 57, column: 10, text: 'job.notifies is Some(key) and key.qualifier == "post"', reason: 'the operation is not a post-notification' },
-  /* 5 */ { kind: 'when', file, line: 57, column: 40, text: 'key.qualifier == "post"', reason: 'the operation is not a post-notification' },
-  /* 6 */ { kind: 'assign', file, line: 58, column: 5, text: 'notified := true', field: 'notified' },
-  /* 7 */ { kind: 'when', file, line: 61, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
-  /* 8 */ { kind: 'when', file, line: 61, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
-  /* 9 */ { kind: 'assign', file, line: 62, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
+  /* 0 */ { kind: 'assign', file, line: 42, column: 5, text: 'calls := calls + 1', field: 'calls' },
+  /* 1 */ { kind: 'assign', file, line: 50, column: 25, text: 'answers := answers + 1', field: 'answers' },
+  /* 2 */ { kind: 'if', file, line: 56, column: 8, text: 'job.task == taskPromote' },
+  /* 3 */ { kind: 'if', file, line: 57, column: 8, text: 'job.task == taskStart and config.atStart' },
+  /* 4 */ { kind: 'when', file, line: 58, column: 10, text: 'job.notifies is Some(key) and key.qualifier == "post"', reason: 'the operation is not a post-notification' },
+  /* 5 */ { kind: 'when', file, line: 58, column: 40, text: 'key.qualifier == "post"', reason: 'the operation is not a post-notification' },
+  /* 6 */ { kind: 'assign', file, line: 59, column: 5, text: 'notified := true', field: 'notified' },
+  /* 7 */ { kind: 'when', file, line: 62, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
+  /* 8 */ { kind: 'when', file, line: 62, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
+  /* 9 */ { kind: 'assign', file, line: 63, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
 ]
 
 const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {

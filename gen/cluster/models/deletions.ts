@@ -22,7 +22,6 @@ import {
   type AgentExited,
   AgentExitedShape,
   type Cluster,
-  type ClusterRequest,
   type CompareParameters,
   CompareParametersShape,
   type Inherited,
@@ -31,12 +30,11 @@ import {
   ParametersComparedShape,
   type RunAgent,
   RunAgentShape,
-  type SubmitRequest,
-  SubmitRequestShape,
   type TicketStopped,
   TicketStoppedShape,
 } from '../../cluster/messages.ts'
 import { sized, value, withOption } from '../../cluster/models/cibs.ts'
+import { type ChangeCib, ChangeCibShape, type CibChange } from '../../cluster/models/editor.ts'
 import { probe } from '../../cluster/models/world.ts'
 import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { $hashes } from '../../hashes.ts'
@@ -60,8 +58,8 @@ const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
-const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
-const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const Whole$ = maker<CibChange>('kind', 'cluster', 'changed')
+const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
 
 export const stopTimeout: number = 300000
 
@@ -71,16 +69,16 @@ export const stopTimeout: number = 300000
 export function grouped(count: number, names: List<string>): Cluster {
   const cluster = withOption(sized(count), 'stonith-enabled', false)
   const values = mapOf<string, Value>([['timeout', value('', null, stopTimeout)]])
-  const member = alter(itemAt(cluster.cib.resources, 0, '26:16'), {
+  const member = alter(itemAt(cluster.cib.resources, 0, '27:16'), {
     parent: 0,
     operations: List.of<Operation>(
       Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<NameValueSet>() }),
     ),
   })
-  const group = alter(itemAt(cluster.cib.resources, 0, '30:15'), {
+  const group = alter(itemAt(cluster.cib.resources, 0, '31:15'), {
     name: 'site',
     sort: 'Group',
-    members: range(1, size(names), '30:86'),
+    members: range(1, size(names), '31:86'),
   })
   const resources = size(names) === 0
     ? List.of<ResourceEntry>()
@@ -208,17 +206,17 @@ const settingsOfServices: Settings<ServicesConfig> = {
 }
 
 const sitesOfServices: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 56, column: 8, text: 'started != {}' },
-  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
-  /* 2 */ { kind: 'if', file, line: 65, column: 8, text: 'job.task == taskMonitor' },
-  /* 3 */ { kind: 'if', file, line: 70, column: 8, text: 'job.task == taskStart' },
-  /* 4 */ { kind: 'assign', file, line: 71, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 72, column: 7, text: 'started := started + { job.name }', field: 'started' },
-  /* 6 */ { kind: 'if', file, line: 73, column: 15, text: 'not fails' },
-  /* 7 */ { kind: 'assign', file, line: 74, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 75, column: 7, text: 'started := started - { job.name }', field: 'started' },
-  /* 9 */ { kind: 'assign', file, line: 76, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
-  /* 10 */ { kind: 'assign', file, line: 81, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
+  /* 0 */ { kind: 'if', file, line: 57, column: 8, text: 'started != {}' },
+  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
+  /* 2 */ { kind: 'if', file, line: 66, column: 8, text: 'job.task == taskMonitor' },
+  /* 3 */ { kind: 'if', file, line: 71, column: 8, text: 'job.task == taskStart' },
+  /* 4 */ { kind: 'assign', file, line: 72, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 73, column: 7, text: 'started := started + { job.name }', field: 'started' },
+  /* 6 */ { kind: 'if', file, line: 74, column: 15, text: 'not fails' },
+  /* 7 */ { kind: 'assign', file, line: 75, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 76, column: 7, text: 'started := started - { job.name }', field: 'started' },
+  /* 9 */ { kind: 'assign', file, line: 77, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
+  /* 10 */ { kind: 'assign', file, line: 82, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
 ]
 
 const rulesOfServices: Rules<ServicesConfig, ServicesState> = {
@@ -299,12 +297,12 @@ function reactOfRenamer(name: string): Reaction<RenamerWork> {
 
 function onRename(x: RenamerWork): void {
   const { state } = x
-  x.emit(SubmitRequest$({
-    kind: 'Ask',
-    id: 0,
-    order: Configure$({
-      kind: 'Configure',
-      cluster: grouped(1, List.of<string>(itemAt(state.names, 0, '164:69'), 'web')),
+  x.emit(ChangeCib$({
+    kind: 'ChangeCib',
+    id: -10,
+    change: Whole$({
+      kind: 'Whole',
+      cluster: grouped(1, List.of<string>(itemAt(state.names, 0, '166:55'), 'web')),
       changed: emptySet<string>(),
     }),
   }))
@@ -318,7 +316,7 @@ const settingsOfRenamer: Settings<RenamerConfig> = {
 }
 
 const sitesOfRenamer: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 165, column: 5, text: 'names := drop(names, 1)', field: 'names' },
+  /* 0 */ { kind: 'assign', file, line: 167, column: 5, text: 'names := drop(names, 1)', field: 'names' },
 ]
 
 const rulesOfRenamer: Rules<RenamerConfig, RenamerState> = {
@@ -330,7 +328,7 @@ const rulesOfRenamer: Rules<RenamerConfig, RenamerState> = {
   draft: (before, write) => produce<RenamerState, Open<RenamerState>>(before, write),
 }
 
-export const Renamer: Machine<RenamerConfig, RenamerState, { hears: Rename, emits: SubmitRequest, messages: never }> = {
+export const Renamer: Machine<RenamerConfig, RenamerState, { hears: Rename, emits: ChangeCib, messages: never }> = {
   kind: 'machine',
   name: 'Renamer',
   module: 'cluster/models/deletions',
@@ -342,7 +340,7 @@ export const Renamer: Machine<RenamerConfig, RenamerState, { hears: Rename, emit
   receives: [],
   hears: [RenameShape],
   sends: [],
-  emits: [SubmitRequestShape],
+  emits: [ChangeCibShape],
   sites: sitesOfRenamer,
   rules: rulesOfRenamer,
   configure: (self, given) => configure(settingsOfRenamer, self, given),

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, emptySet, negate, size, subset } from '../../../src/core/ops.ts'
+import { alter, among, emptySet, negate, size, subset } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -34,6 +34,7 @@ import {
   SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { value } from '../../cluster/models/cibs.ts'
+import { type ChangeCib, ChangeCibShape, type CibChange } from '../../cluster/models/editor.ts'
 import { isClean, isOnline } from '../../cluster/peers.ts'
 import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
 import { $hashes } from '../../hashes.ts'
@@ -76,7 +77,8 @@ const RscLocation$ = maker<Constraint>('kind', '_1')
 const WroteAlone$ = maker<WroteAlone>('kind')
 const Barrier$ = maker<ClusterRequest>('kind')
 const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
-const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const Whole$ = maker<CibChange>('kind', 'cluster', 'changed')
+const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
 
 /** The ids of the handler's requests, which no command of the `Console` has. */
 export const pingId: number = -1
@@ -90,7 +92,7 @@ export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
     kind: 'Attribute',
     name: '#uname',
     test: 'Unequal',
-    than: value(itemAt(given3.cib.nodes, host, '41:17').name, null, null),
+    than: value(itemAt(given3.cib.nodes, host, '42:17').name, null, null),
     as: 'Text',
   })
   const ban2 = Location$({
@@ -105,7 +107,7 @@ export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
   given3 = alter(given3, {
     cib: alter(given3.cib, { constraints: List.of<Constraint>(RscLocation$({ kind: 'Places', _1: ban2 })) }),
   })
-  given3 = alter(given3, { source: itemAt(given3.cib.nodes, host, '54:19').name })
+  given3 = alter(given3, { source: itemAt(given3.cib.nodes, host, '55:19').name })
   return given3
 }
 
@@ -220,7 +222,7 @@ function onRequestAnswered(x: FencePeerHandlerWork, { id, done: done2 }: Request
     if (x.asked(17, state.primary)) {
       x.emit(WroteAlone$({ kind: 'WroteAlone' }))
     }
-  } else if (x.asked(18, id < 0)) {
+  } else if (x.asked(18, among<number>(id, pingId, banId))) {
     x.become(19, 'Waiting')
     if (x.asked(20, id === pingId)) {
       banLostNode(x)
@@ -248,12 +250,12 @@ function ban(x: FencePeerHandlerWork): void {
   if (!x.asked(4, state.cluster !== null)) return // the node has no CIB yet
   const given2 = state.cluster
   if (given2 !== null) {
-    x.emit(SubmitRequest$({
-      kind: 'Ask',
+    x.emit(ChangeCib$({
+      kind: 'ChangeCib',
       id: banId,
-      order: Configure$({
-        kind: 'Configure',
-        cluster: promotedOnlyOn(given2, valueAt(given2.hosts, self, '119:83')),
+      change: Whole$({
+        kind: 'Whole',
+        cluster: promotedOnlyOn(given2, valueAt(given2.hosts, self, '120:67')),
         changed: emptySet<string>(),
       }),
     }))
@@ -271,27 +273,27 @@ const settingsOfFencePeerHandler: Settings<FencePeerHandlerConfig> = {
 }
 
 const sitesOfFencePeerHandler: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 96, column: 10, text: 'phase == Idle and primary and not connected', reason: 'the handler is not called' },
-  /* 1 */ { kind: 'assign', file, line: 97, column: 5, text: 'become Pinging', field: 'phase' },
-  /* 2 */ { kind: 'when', file, line: 113, column: 10, text: 'phase == Waiting and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
-  /* 3 */ { kind: 'assign', file, line: 114, column: 5, text: 'become BanningLostNode', field: 'phase' },
-  /* 4 */ { kind: 'when', file, line: 118, column: 10, text: 'cluster is Some(given)', reason: 'the node has no CIB yet' },
-  /* 5 */ { kind: 'assign', file, line: 75, column: 5, text: 'peerIsMember := size(members) == 2', field: 'peerIsMember' },
-  /* 6 */ { kind: 'assign', file, line: 76, column: 5, text: 'peerIsFenced := false', field: 'peerIsFenced' },
-  /* 7 */ { kind: 'assign', file, line: 78, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
-  /* 8 */ { kind: 'assign', file, line: 79, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
-  /* 9 */ { kind: 'assign', file, line: 81, column: 5, text: 'peerIsFenced := exists node in given.cib.nodes: not isOnline(node) and isClean(node)', field: 'peerIsFenced' },
-  /* 10 */ { kind: 'assign', file, line: 85, column: 5, text: 'primary := primary or role.promoted', field: 'primary' },
-  /* 11 */ { kind: 'assign', file, line: 88, column: 20, text: 'primary := false', field: 'primary' },
-  /* 12 */ { kind: 'assign', file, line: 90, column: 5, text: 'connected := false', field: 'connected' },
-  /* 13 */ { kind: 'if', file, line: 101, column: 8, text: 'id == pingId and done and peerIsMember' },
-  /* 14 */ { kind: 'assign', file, line: 102, column: 7, text: 'become BanningMember', field: 'phase' },
-  /* 15 */ { kind: 'if', file, line: 104, column: 15, text: 'id == banId and done' },
-  /* 16 */ { kind: 'assign', file, line: 105, column: 7, text: 'become Done', field: 'phase' },
-  /* 17 */ { kind: 'if', file, line: 106, column: 10, text: 'primary' },
-  /* 18 */ { kind: 'if', file, line: 107, column: 15, text: 'id < 0' },
-  /* 19 */ { kind: 'assign', file, line: 108, column: 7, text: 'become Waiting', field: 'phase' },
-  /* 20 */ { kind: 'if', file, line: 109, column: 10, text: 'id == pingId' },
+  /* 0 */ { kind: 'when', file, line: 97, column: 10, text: 'phase == Idle and primary and not connected', reason: 'the handler is not called' },
+  /* 1 */ { kind: 'assign', file, line: 98, column: 5, text: 'become Pinging', field: 'phase' },
+  /* 2 */ { kind: 'when', file, line: 114, column: 10, text: 'phase == Waiting and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
+  /* 3 */ { kind: 'assign', file, line: 115, column: 5, text: 'become BanningLostNode', field: 'phase' },
+  /* 4 */ { kind: 'when', file, line: 119, column: 10, text: 'cluster is Some(given)', reason: 'the node has no CIB yet' },
+  /* 5 */ { kind: 'assign', file, line: 76, column: 5, text: 'peerIsMember := size(members) == 2', field: 'peerIsMember' },
+  /* 6 */ { kind: 'assign', file, line: 77, column: 5, text: 'peerIsFenced := false', field: 'peerIsFenced' },
+  /* 7 */ { kind: 'assign', file, line: 79, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
+  /* 8 */ { kind: 'assign', file, line: 80, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
+  /* 9 */ { kind: 'assign', file, line: 82, column: 5, text: 'peerIsFenced := exists node in given.cib.nodes: not isOnline(node) and isClean(node)', field: 'peerIsFenced' },
+  /* 10 */ { kind: 'assign', file, line: 86, column: 5, text: 'primary := primary or role.promoted', field: 'primary' },
+  /* 11 */ { kind: 'assign', file, line: 89, column: 20, text: 'primary := false', field: 'primary' },
+  /* 12 */ { kind: 'assign', file, line: 91, column: 5, text: 'connected := false', field: 'connected' },
+  /* 13 */ { kind: 'if', file, line: 102, column: 8, text: 'id == pingId and done and peerIsMember' },
+  /* 14 */ { kind: 'assign', file, line: 103, column: 7, text: 'become BanningMember', field: 'phase' },
+  /* 15 */ { kind: 'if', file, line: 105, column: 15, text: 'id == banId and done' },
+  /* 16 */ { kind: 'assign', file, line: 106, column: 7, text: 'become Done', field: 'phase' },
+  /* 17 */ { kind: 'if', file, line: 107, column: 10, text: 'primary' },
+  /* 18 */ { kind: 'if', file, line: 108, column: 15, text: 'id in { pingId, banId }' },
+  /* 19 */ { kind: 'assign', file, line: 109, column: 7, text: 'become Waiting', field: 'phase' },
+  /* 20 */ { kind: 'if', file, line: 110, column: 10, text: 'id == pingId' },
 ]
 
 const rulesOfFencePeerHandler: Rules<FencePeerHandlerConfig, FencePeerHandlerState> = {
@@ -309,7 +311,7 @@ const rulesOfFencePeerHandler: Rules<FencePeerHandlerConfig, FencePeerHandlerSta
 
 export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerState, {
   hears: Regular | Synchronized | Reconfigured | Planned | Activated | Deactivated | LinkLost | RequestAnswered,
-  emits: SubmitRequest | WroteAlone,
+  emits: SubmitRequest | ChangeCib | WroteAlone,
   messages: never,
 }> = {
   kind: 'machine',
@@ -332,7 +334,7 @@ export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerS
     RequestAnsweredShape,
   ],
   sends: [],
-  emits: [SubmitRequestShape, WroteAloneShape],
+  emits: [SubmitRequestShape, ChangeCibShape, WroteAloneShape],
   sites: sitesOfFencePeerHandler,
   rules: rulesOfFencePeerHandler,
   configure: (self, given) => configure(settingsOfFencePeerHandler, self, given),
@@ -395,9 +397,9 @@ const settingsOfNoOutdatedPrimary: Settings<NoOutdatedPrimaryConfig> = {
 }
 
 const sitesOfNoOutdatedPrimary: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 129, column: 21, text: 'writers subset { node }' },
-  /* 1 */ { kind: 'assign', file, line: 130, column: 5, text: 'writers := { node }', field: 'writers' },
-  /* 2 */ { kind: 'assert', file, line: 132, column: 48, text: 'not role.promoted or writers subset { node }' },
+  /* 0 */ { kind: 'assert', file, line: 130, column: 21, text: 'writers subset { node }' },
+  /* 1 */ { kind: 'assign', file, line: 131, column: 5, text: 'writers := { node }', field: 'writers' },
+  /* 2 */ { kind: 'assert', file, line: 133, column: 48, text: 'not role.promoted or writers subset { node }' },
 ]
 
 const rulesOfNoOutdatedPrimary: Rules<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState> = {

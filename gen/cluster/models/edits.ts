@@ -74,8 +74,6 @@ const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 
 export interface WriterConfig {
   readonly count: number
-  /** The size of its edit. */
-  readonly bytes: number
 }
 
 export interface WriterState {
@@ -152,10 +150,10 @@ function onSaveCib(x: WriterWork, { stored }: SaveCib): void {
 }
 
 function onWrite(x: WriterWork): void {
-  const { config, self, state } = x
+  const { self, state } = x
   // it has written, or has nothing to edit
   if (!x.asked(3, state.baseEpoch === null && size(state.read) !== 0)) return x.refuse(3)
-  state.baseEpoch = x.wrote(4, itemAt(state.read, 0, '41:23').epoch)
+  state.baseEpoch = x.wrote(4, itemAt(state.read, 0, '40:23').epoch)
   const content = Rewritten$({ kind: 'Rewritten', source: self === 1 ? 'first' : 'second' })
   const remark = EditDescription$({ at: 0, summary: '', undo: '', bytes: 0 })
   x.emit(SubmitRequest$({
@@ -165,12 +163,12 @@ function onWrite(x: WriterWork): void {
       kind: 'Revise',
       edit: Edit$({
         token: '',
-        base: itemAt(state.read, 0, '49:17'),
+        base: itemAt(state.read, 0, '46:37'),
         content,
         changed: emptySet<string>(),
         resolves: false,
         remark,
-        bytes: config.bytes,
+        bytes: 0,
       }),
     }),
   }))
@@ -198,25 +196,22 @@ function onRequestAnswered(x: WriterWork, { done: done2 }: RequestAnswered): voi
 const settings: Settings<WriterConfig> = {
   fields: [
     { name: 'count', shape: { kind: 'int' }, optional: false },
-    { name: 'bytes', shape: { kind: 'int' }, optional: true },
   ],
-  defaults: {
-    bytes: () => 0,
-  },
+  defaults: {},
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 33, column: 31, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 1 */ { kind: 'assign', file, line: 36, column: 5, text: 'read := take(stored.current.lineage, 1)', field: 'read' },
-  /* 2 */ { kind: 'assign', file, line: 37, column: 5, text: 'authors := [e.origin for e in stored.current.edits.history]', field: 'authors' },
-  /* 3 */ { kind: 'when', file, line: 40, column: 10, text: 'baseEpoch == None and read != []', reason: 'it has written, or has nothing to edit' },
-  /* 4 */ { kind: 'assign', file, line: 41, column: 5, text: 'baseEpoch := Some(read[0].epoch)', field: 'baseEpoch' },
-  /* 5 */ { kind: 'assign', file, line: 59, column: 14, text: 'verdict := Outdated', field: 'verdict' },
-  /* 6 */ { kind: 'if', file, line: 61, column: 8, text: 'refused' },
-  /* 7 */ { kind: 'assign', file, line: 61, column: 18, text: 'verdict := Refused', field: 'verdict' },
-  /* 8 */ { kind: 'if', file, line: 64, column: 8, text: 'verdict == Open' },
-  /* 9 */ { kind: 'assign', file, line: 64, column: 26, text: 'verdict := if done then Written else Unconfirmed', field: 'verdict' },
+  /* 0 */ { kind: 'assign', file, line: 32, column: 31, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 1 */ { kind: 'assign', file, line: 35, column: 5, text: 'read := take(stored.current.lineage, 1)', field: 'read' },
+  /* 2 */ { kind: 'assign', file, line: 36, column: 5, text: 'authors := [e.origin for e in stored.current.edits.history]', field: 'authors' },
+  /* 3 */ { kind: 'when', file, line: 39, column: 10, text: 'baseEpoch == None and read != []', reason: 'it has written, or has nothing to edit' },
+  /* 4 */ { kind: 'assign', file, line: 40, column: 5, text: 'baseEpoch := Some(read[0].epoch)', field: 'baseEpoch' },
+  /* 5 */ { kind: 'assign', file, line: 50, column: 14, text: 'verdict := Outdated', field: 'verdict' },
+  /* 6 */ { kind: 'if', file, line: 52, column: 8, text: 'refused' },
+  /* 7 */ { kind: 'assign', file, line: 52, column: 18, text: 'verdict := Refused', field: 'verdict' },
+  /* 8 */ { kind: 'if', file, line: 55, column: 8, text: 'verdict == Open' },
+  /* 9 */ { kind: 'assign', file, line: 55, column: 26, text: 'verdict := if done then Written else Unconfirmed', field: 'verdict' },
 ]
 
 const rules: Rules<WriterConfig, WriterState> = {

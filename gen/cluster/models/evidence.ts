@@ -54,7 +54,6 @@ import {
   PlannedShape,
   type Replica,
   ReplicaShape,
-  reportIn,
 } from '../../cluster/messages.ts'
 import { type NodeHistory, NodeHistoryShape } from '../../cluster/outcomes.ts'
 import { type Role, RoleShape, activated, deactivated, placesOf, withinLimit } from '../../cluster/properties.ts'
@@ -328,7 +327,7 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
       }
     }
     {
-      if (x.asked(35, reportIn(msg) !== null && has(state.unrecorded, from2))) {
+      if (x.asked(35, msg.kind === 'StatusReport' && has(state.unrecorded, from2))) {
         presumeEnded(x)
         break matched
       }
@@ -559,7 +558,7 @@ const sitesOfRecordedActivity: readonly Site[] = [
   /* 32 */ { kind: 'where', file, line: 134, column: 37, text: 'done' },
   /* 33 */ { kind: 'where', file, line: 135, column: 37, text: 'from in unrecorded' },
   /* 34 */ { kind: 'where', file, line: 136, column: 44, text: 'satellite in unrecorded' },
-  /* 35 */ { kind: 'where', file, line: 137, column: 15, text: 'reportIn(msg) != None and from in unrecorded' },
+  /* 35 */ { kind: 'where', file, line: 137, column: 15, text: 'msg is StatusReport(_, _, _) and from in unrecorded' },
   /* 36 */ { kind: 'when', file, line: 150, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
   /* 37 */ { kind: 'assign', file, line: 155, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
   /* 38 */ { kind: 'assign', file, line: 161, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },

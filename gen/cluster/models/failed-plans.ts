@@ -28,15 +28,13 @@ import {
   type Announce,
   AnnounceShape,
   type Cluster,
-  type ClusterRequest,
   ClusterShape,
   type Reconfigured,
   ReconfiguredShape,
-  type SubmitRequest,
-  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
+import { type ChangeCib, ChangeCibShape, type CibChange } from '../../cluster/models/editor.ts'
 import { $hashes } from '../../hashes.ts'
 import type { Constraint, Location, Ticket } from '../../policy/cib.ts'
 import { promoted, unknown_ } from '../../policy/state.ts'
@@ -63,8 +61,8 @@ const RscLocation$ = maker<Constraint>('kind', '_1')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const RscTicket$ = maker<Constraint>('kind', '_1')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
-const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
-const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const Whole$ = maker<CibChange>('kind', 'cluster', 'changed')
+const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
 const PlanDelayed$ = maker<PlanDelayed>('kind', 'waited', 'vacating', 'afterHalt')
 
 /** A location for a resource that does not exist is a runtime error in the scheduler. */
@@ -156,15 +154,15 @@ function onSynchronized(x: SpoilerWork, { cluster }: Synchronized): void {
 function onToggleCib(x: SpoilerWork): void {
   const { state } = x
   if (!x.asked(3, size(state.original) !== 0)) return x.refuse(3) // the daemon has no CIB yet
-  state.toggles = x.wrote(4, int(state.toggles + 1, '52:16'))
+  state.toggles = x.wrote(4, int(state.toggles + 1, '53:16'))
   const next = state.toggles === 1 && !state.isSpoilt
-    ? unplannable(itemAt(state.original, 0, '53:66'))
-    : itemAt(state.original, 0, '53:84')
+    ? unplannable(itemAt(state.original, 0, '54:66'))
+    : itemAt(state.original, 0, '54:84')
   state.isSpoilt = x.wrote(5, false)
-  x.emit(SubmitRequest$({
-    kind: 'Ask',
-    id: int(-10 - state.toggles, '55:28'),
-    order: Configure$({ kind: 'Configure', cluster: next, changed: emptySet<string>() }),
+  x.emit(ChangeCib$({
+    kind: 'ChangeCib',
+    id: int(-10 - state.toggles, '56:24'),
+    change: Whole$({ kind: 'Whole', cluster: next, changed: emptySet<string>() }),
   }))
 }
 
@@ -174,7 +172,7 @@ function onSpoilCopy(x: SpoilerWork): void {
   state.isSpoilt = x.wrote(7, true)
   x.emit(Reconfigured$({
     kind: 'Reconfigured',
-    cluster: unplannable(itemAt(state.original, 0, '60:44')),
+    cluster: unplannable(itemAt(state.original, 0, '61:44')),
     changed: emptySet<string>(),
   }))
 }
@@ -186,14 +184,14 @@ const settingsOfSpoiler: Settings<SpoilerConfig> = {
 }
 
 const sitesOfSpoiler: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 47, column: 8, text: 'original == []' },
-  /* 1 */ { kind: 'assign', file, line: 47, column: 25, text: 'original := [cluster]', field: 'original' },
-  /* 2 */ { kind: 'if', file, line: 48, column: 8, text: 'isSpoilt' },
-  /* 3 */ { kind: 'when', file, line: 51, column: 10, text: 'original != []', reason: 'the daemon has no CIB yet' },
-  /* 4 */ { kind: 'assign', file, line: 52, column: 5, text: 'toggles := toggles + 1', field: 'toggles' },
-  /* 5 */ { kind: 'assign', file, line: 54, column: 5, text: 'isSpoilt := false', field: 'isSpoilt' },
-  /* 6 */ { kind: 'when', file, line: 58, column: 10, text: 'toggles == 0', reason: 'the operator has acted already' },
-  /* 7 */ { kind: 'assign', file, line: 59, column: 5, text: 'isSpoilt := true', field: 'isSpoilt' },
+  /* 0 */ { kind: 'if', file, line: 48, column: 8, text: 'original == []' },
+  /* 1 */ { kind: 'assign', file, line: 48, column: 25, text: 'original := [cluster]', field: 'original' },
+  /* 2 */ { kind: 'if', file, line: 49, column: 8, text: 'isSpoilt' },
+  /* 3 */ { kind: 'when', file, line: 52, column: 10, text: 'original != []', reason: 'the daemon has no CIB yet' },
+  /* 4 */ { kind: 'assign', file, line: 53, column: 5, text: 'toggles := toggles + 1', field: 'toggles' },
+  /* 5 */ { kind: 'assign', file, line: 55, column: 5, text: 'isSpoilt := false', field: 'isSpoilt' },
+  /* 6 */ { kind: 'when', file, line: 59, column: 10, text: 'toggles == 0', reason: 'the operator has acted already' },
+  /* 7 */ { kind: 'assign', file, line: 60, column: 5, text: 'isSpoilt := true', field: 'isSpoilt' },
 ]
 
 const rulesOfSpoiler: Rules<SpoilerConfig, SpoilerState> = {
@@ -209,7 +207,7 @@ const rulesOfSpoiler: Rules<SpoilerConfig, SpoilerState> = {
 
 export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   hears: Synchronized | ToggleCib | SpoilCopy,
-  emits: Reconfigured | SubmitRequest,
+  emits: Reconfigured | ChangeCib,
   messages: never,
 }> = {
   kind: 'machine',
@@ -223,7 +221,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   receives: [],
   hears: [SynchronizedShape, ToggleCibShape, SpoilCopyShape],
   sends: [],
-  emits: [ReconfiguredShape, SubmitRequestShape],
+  emits: [ReconfiguredShape, ChangeCibShape],
   sites: sitesOfSpoiler,
   rules: rulesOfSpoiler,
   configure: (self, given) => configure(settingsOfSpoiler, self, given),
@@ -273,7 +271,7 @@ function reactOfRepeater(name: string): Reaction<RepeaterWork> {
 
 function onAbandonPlan(x: RepeaterWork): void {
   const { state } = x
-  state.abandonments = x.wrote(0, int(state.abandonments + 1, '134:21'))
+  state.abandonments = x.wrote(0, int(state.abandonments + 1, '137:21'))
   if (x.asked(1, state.abandonments === 1)) {
     x.emit(PlanDelayed$({ kind: 'PlanDelayed', waited: 0, vacating: true, afterHalt: false }))
   }
@@ -293,10 +291,10 @@ const settingsOfRepeater: Settings<RepeaterConfig> = {
 }
 
 const sitesOfRepeater: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 134, column: 5, text: 'abandonments := abandonments + 1', field: 'abandonments' },
-  /* 1 */ { kind: 'if', file, line: 135, column: 8, text: 'abandonments == 1' },
-  /* 2 */ { kind: 'if', file, line: 138, column: 8, text: 'msg is CanPlan' },
-  /* 3 */ { kind: 'assign', file, line: 138, column: 25, text: 'hasResumed := true', field: 'hasResumed' },
+  /* 0 */ { kind: 'assign', file, line: 137, column: 5, text: 'abandonments := abandonments + 1', field: 'abandonments' },
+  /* 1 */ { kind: 'if', file, line: 138, column: 8, text: 'abandonments == 1' },
+  /* 2 */ { kind: 'if', file, line: 141, column: 8, text: 'msg is CanPlan' },
+  /* 3 */ { kind: 'assign', file, line: 141, column: 25, text: 'hasResumed := true', field: 'hasResumed' },
 ]
 
 const rulesOfRepeater: Rules<RepeaterConfig, RepeaterState> = {

@@ -73,7 +73,6 @@ import {
   type MulticastMessage,
   MulticastMessageShape,
 } from '../../cluster/models/watchdog.ts'
-import { protocolVersion } from '../../cluster/versions.ts'
 import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
@@ -136,7 +135,7 @@ export const FencingAcceptedShape: RecordShape = { kind: 'record', name: 'Fencin
 
 const sends$ = maker<Named>('kind')
 const acts$ = maker<Acts>('kind', 'device', 'action')
-const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
+const ProtocolAgreed$ = maker<ProtocolAgreed>('kind')
 const HasQuorum$ = maker<ControllerMessage>('kind', 'now')
 const Announce$ = maker<Announce>('kind', 'word')
 const Fence$ = maker<ClusterRequest>('kind', 'node', 'action')
@@ -255,7 +254,7 @@ function onRegular(x: FencerHostWork, { members }: Regular): void {
   state.view = x.wrote(2, members)
   state.unreported = x.wrote(3, members)
   state.outdated = x.wrote(4, size(state.held))
-  x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: protocolVersion }))
+  x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed' }))
   x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: size(state.view) > 1 }) }))
 }
 
@@ -293,12 +292,12 @@ function onAnnounce(x: FencerHostWork, { word: msg }: Announce): void {
 function onSends(x: FencerHostWork): void {
   const { state } = x
   const isStale = state.outdated > 0 &&
-    (itemAt(state.held, 0, '69:37').kind === 'HasQuorum' || itemAt(state.held, 0, '69:64').kind === 'Asked')
+    (itemAt(state.held, 0, '68:37').kind === 'HasQuorum' || itemAt(state.held, 0, '68:64').kind === 'Asked')
   if (x.asked(9, !isStale)) {
-    x.emit(MulticastMessage$({ kind: 'CastWord', payload: itemAt(state.held, 0, '70:53') }))
+    x.emit(MulticastMessage$({ kind: 'CastWord', payload: itemAt(state.held, 0, '69:53') }))
   }
   state.held = x.wrote(10, drop(state.held, 1))
-  state.outdated = x.wrote(11, Math.max(0, int(state.outdated - 1, '72:24')))
+  state.outdated = x.wrote(11, Math.max(0, int(state.outdated - 1, '71:24')))
   if (x.asked(12, size(state.held) !== 0)) {
     x.arm(sends, 1000)
   }
@@ -387,23 +386,23 @@ const settingsOfFencerHost: Settings<FencerHostConfig> = {
 }
 
 const sitesOfFencerHost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 44, column: 10, text: 'not demanded', reason: 'the bans are fixed' },
-  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'unusable := { d for d, barred in { "left": left, "right": right } where barred }', field: 'unusable' },
-  /* 2 */ { kind: 'assign', file, line: 48, column: 5, text: 'view := members', field: 'view' },
-  /* 3 */ { kind: 'assign', file, line: 49, column: 5, text: 'unreported := members', field: 'unreported' },
-  /* 4 */ { kind: 'assign', file, line: 50, column: 5, text: 'outdated := size(held)', field: 'outdated' },
-  /* 5 */ { kind: 'when', file, line: 55, column: 10, text: 'size(view) > 1 and unreported == {}', reason: 'a request needs quorum, and the reports of all members' },
-  /* 6 */ { kind: 'assign', file, line: 58, column: 23, text: 'holding := true', field: 'holding' },
-  /* 7 */ { kind: 'if', file, line: 60, column: 8, text: 'holding' },
-  /* 8 */ { kind: 'assign', file, line: 61, column: 7, text: 'held := append(held, msg)', field: 'held' },
-  /* 9 */ { kind: 'if', file, line: 70, column: 8, text: 'not isStale' },
-  /* 10 */ { kind: 'assign', file, line: 71, column: 5, text: 'held := drop(held, 1)', field: 'held' },
-  /* 11 */ { kind: 'assign', file, line: 72, column: 5, text: 'outdated := max(0, outdated - 1)', field: 'outdated' },
-  /* 12 */ { kind: 'if', file, line: 73, column: 8, text: 'held != []' },
-  /* 13 */ { kind: 'where', file, line: 76, column: 42, text: 'done and from not in unreported' },
-  /* 14 */ { kind: 'assign', file, line: 79, column: 9, text: 'unreported := unreported - { from }', field: 'unreported' },
-  /* 15 */ { kind: 'if', file, line: 80, column: 12, text: 'unreported == {}' },
-  /* 16 */ { kind: 'assign', file, line: 83, column: 9, text: 'demanded := true', field: 'demanded' },
+  /* 0 */ { kind: 'when', file, line: 43, column: 10, text: 'not demanded', reason: 'the bans are fixed' },
+  /* 1 */ { kind: 'assign', file, line: 44, column: 5, text: 'unusable := { d for d, barred in { "left": left, "right": right } where barred }', field: 'unusable' },
+  /* 2 */ { kind: 'assign', file, line: 47, column: 5, text: 'view := members', field: 'view' },
+  /* 3 */ { kind: 'assign', file, line: 48, column: 5, text: 'unreported := members', field: 'unreported' },
+  /* 4 */ { kind: 'assign', file, line: 49, column: 5, text: 'outdated := size(held)', field: 'outdated' },
+  /* 5 */ { kind: 'when', file, line: 54, column: 10, text: 'size(view) > 1 and unreported == {}', reason: 'a request needs quorum, and the reports of all members' },
+  /* 6 */ { kind: 'assign', file, line: 57, column: 23, text: 'holding := true', field: 'holding' },
+  /* 7 */ { kind: 'if', file, line: 59, column: 8, text: 'holding' },
+  /* 8 */ { kind: 'assign', file, line: 60, column: 7, text: 'held := append(held, msg)', field: 'held' },
+  /* 9 */ { kind: 'if', file, line: 69, column: 8, text: 'not isStale' },
+  /* 10 */ { kind: 'assign', file, line: 70, column: 5, text: 'held := drop(held, 1)', field: 'held' },
+  /* 11 */ { kind: 'assign', file, line: 71, column: 5, text: 'outdated := max(0, outdated - 1)', field: 'outdated' },
+  /* 12 */ { kind: 'if', file, line: 72, column: 8, text: 'held != []' },
+  /* 13 */ { kind: 'where', file, line: 75, column: 42, text: 'done and from not in unreported' },
+  /* 14 */ { kind: 'assign', file, line: 78, column: 9, text: 'unreported := unreported - { from }', field: 'unreported' },
+  /* 15 */ { kind: 'if', file, line: 79, column: 12, text: 'unreported == {}' },
+  /* 16 */ { kind: 'assign', file, line: 82, column: 9, text: 'demanded := true', field: 'demanded' },
 ]
 
 const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
@@ -587,22 +586,22 @@ const settingsOfWiring: Settings<WiringConfig> = {
 }
 
 const sitesOfWiring: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 123, column: 8, text: 'action == "on"' },
-  /* 1 */ { kind: 'assign', file, line: 124, column: 7, text: 'calling := calling + { node }', field: 'calling' },
-  /* 2 */ { kind: 'if', file, line: 125, column: 15, text: 'device == "left"' },
-  /* 3 */ { kind: 'assign', file, line: 126, column: 7, text: 'missing := missing + { node }', field: 'missing' },
-  /* 4 */ { kind: 'assign', file, line: 130, column: 5, text: 'orphans := orphans + calling & { node }', field: 'orphans' },
-  /* 5 */ { kind: 'assign', file, line: 131, column: 5, text: 'calling := calling - { node }', field: 'calling' },
-  /* 6 */ { kind: 'assign', file, line: 132, column: 5, text: 'missing := missing - { node }', field: 'missing' },
-  /* 7 */ { kind: 'if', file, line: 135, column: 8, text: 'orphaned' },
-  /* 8 */ { kind: 'assign', file, line: 135, column: 19, text: 'orphans := orphans - { node }', field: 'orphans' },
-  /* 9 */ { kind: 'assign', file, line: 135, column: 58, text: 'calling := calling - { node }', field: 'calling' },
-  /* 10 */ { kind: 'assign', file, line: 136, column: 5, text: 'off := if action == "off" then off + { device } else off - { device }', field: 'off' },
-  /* 11 */ { kind: 'if', file, line: 137, column: 8, text: 'size(off) == 2' },
-  /* 12 */ { kind: 'assign', file, line: 137, column: 25, text: 'missing := {}', field: 'missing' },
-  /* 13 */ { kind: 'assign', file, line: 139, column: 39, text: 'overdue := overdue or call.fencer in calling + orphans', field: 'overdue' },
-  /* 14 */ { kind: 'assert', file, line: 141, column: 23, text: 'not done or action == "on" or node not in missing' },
-  /* 15 */ { kind: 'assign', file, line: 142, column: 5, text: 'missing := missing - { node }', field: 'missing' },
+  /* 0 */ { kind: 'if', file, line: 122, column: 8, text: 'action == "on"' },
+  /* 1 */ { kind: 'assign', file, line: 123, column: 7, text: 'calling := calling + { node }', field: 'calling' },
+  /* 2 */ { kind: 'if', file, line: 124, column: 15, text: 'device == "left"' },
+  /* 3 */ { kind: 'assign', file, line: 125, column: 7, text: 'missing := missing + { node }', field: 'missing' },
+  /* 4 */ { kind: 'assign', file, line: 129, column: 5, text: 'orphans := orphans + calling & { node }', field: 'orphans' },
+  /* 5 */ { kind: 'assign', file, line: 130, column: 5, text: 'calling := calling - { node }', field: 'calling' },
+  /* 6 */ { kind: 'assign', file, line: 131, column: 5, text: 'missing := missing - { node }', field: 'missing' },
+  /* 7 */ { kind: 'if', file, line: 134, column: 8, text: 'orphaned' },
+  /* 8 */ { kind: 'assign', file, line: 134, column: 19, text: 'orphans := orphans - { node }', field: 'orphans' },
+  /* 9 */ { kind: 'assign', file, line: 134, column: 58, text: 'calling := calling - { node }', field: 'calling' },
+  /* 10 */ { kind: 'assign', file, line: 135, column: 5, text: 'off := if action == "off" then off + { device } else off - { device }', field: 'off' },
+  /* 11 */ { kind: 'if', file, line: 136, column: 8, text: 'size(off) == 2' },
+  /* 12 */ { kind: 'assign', file, line: 136, column: 25, text: 'missing := {}', field: 'missing' },
+  /* 13 */ { kind: 'assign', file, line: 138, column: 39, text: 'overdue := overdue or call.fencer in calling + orphans', field: 'overdue' },
+  /* 14 */ { kind: 'assert', file, line: 140, column: 23, text: 'not done or action == "on" or node not in missing' },
+  /* 15 */ { kind: 'assign', file, line: 141, column: 5, text: 'missing := missing - { node }', field: 'missing' },
 ]
 
 const rulesOfWiring: Rules<WiringConfig, WiringState> = {
@@ -711,11 +710,11 @@ const settingsOfConfinement: Settings<ConfinementConfig> = {
 }
 
 const sitesOfConfinement: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 168, column: 8, text: 'node == 3' },
-  /* 1 */ { kind: 'assign', file, line: 168, column: 20, text: 'confined := true', field: 'confined' },
-  /* 2 */ { kind: 'if', file, line: 171, column: 8, text: 'request.action == "on"' },
-  /* 3 */ { kind: 'assign', file, line: 171, column: 33, text: 'confined := false', field: 'confined' },
-  /* 4 */ { kind: 'assert', file, line: 173, column: 52, text: 'action != "on" or not confined' },
+  /* 0 */ { kind: 'if', file, line: 167, column: 8, text: 'node == 3' },
+  /* 1 */ { kind: 'assign', file, line: 167, column: 20, text: 'confined := true', field: 'confined' },
+  /* 2 */ { kind: 'if', file, line: 170, column: 8, text: 'request.action == "on"' },
+  /* 3 */ { kind: 'assign', file, line: 170, column: 33, text: 'confined := false', field: 'confined' },
+  /* 4 */ { kind: 'assert', file, line: 172, column: 52, text: 'action != "on" or not confined' },
 ]
 
 const rulesOfConfinement: Rules<ConfinementConfig, ConfinementState> = {
@@ -813,10 +812,10 @@ const settingsOfOneRequest: Settings<OneRequestConfig> = {
 }
 
 const sitesOfOneRequest: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 192, column: 30, text: 'callers[device] := node', field: 'callers' },
-  /* 1 */ { kind: 'if', file, line: 194, column: 8, text: 'done' },
-  /* 2 */ { kind: 'assign', file, line: 194, column: 15, text: 'result := Some(true)', field: 'result' },
-  /* 3 */ { kind: 'assign', file, line: 196, column: 30, text: 'result := Some(false)', field: 'result' },
+  /* 0 */ { kind: 'assign', file, line: 191, column: 30, text: 'callers[device] := node', field: 'callers' },
+  /* 1 */ { kind: 'if', file, line: 193, column: 8, text: 'done' },
+  /* 2 */ { kind: 'assign', file, line: 193, column: 15, text: 'result := Some(true)', field: 'result' },
+  /* 3 */ { kind: 'assign', file, line: 195, column: 30, text: 'result := Some(false)', field: 'result' },
 ]
 
 const rulesOfOneRequest: Rules<OneRequestConfig, OneRequestState> = {

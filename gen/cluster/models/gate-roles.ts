@@ -190,7 +190,6 @@ export function monitorCodeOf(role: number): number {
 
 export interface RoleWitnessConfig {
   readonly cluster: Cluster
-  readonly remembers: boolean
   /** Whether the operator may confirm a role that the instance exceeds. */
   readonly errs: boolean
 }
@@ -252,7 +251,7 @@ function onActionBegins(x: RoleWitnessWork, { task, lost }: ActionBegins): void 
   // only a stop overtakes
   if (!x.asked(
     11,
-    size(state.queue) === 0 || task === taskStop && itemAt(state.queue, size(state.queue) - 1, '85:46') !== taskStop,
+    size(state.queue) === 0 || task === taskStop && itemAt(state.queue, size(state.queue) - 1, '78:46') !== taskStop,
   )) return x.refuse(11)
   // the gate refuses it
   if (!x.asked(
@@ -380,16 +379,7 @@ function end(x: RoleWitnessWork, job: Job, code: number, lost: boolean): void {
     2,
     withAgentResult(state.history, job, AgentResult$({ status: statusDone, code, at: 0, reason: '' }), true),
   )
-  state.history = x.wrote(
-    3,
-    alter(state.history, {
-      failures: new List<FailCountEntry>(
-        state.history.failures.items.filter(f => f.task === taskDemote && !config.remembers).map(
-          f => alter(f, { count: 1 })
-        ),
-      ),
-    }),
-  )
+  state.history = x.wrote(3, alter(state.history, { failures: List.of<FailCountEntry>() }))
   state.history = x.wrote(
     4,
     alter(state.history, {
@@ -434,7 +424,7 @@ function view(x: RoleWitnessReading): GateView {
   cluster = alter(cluster, { cib: alter(cluster.cib, { quorate: true }) })
   cluster = alter(cluster, {
     cib: alter(cluster.cib, {
-      nodes: replaceAt(cluster.cib.nodes, 0, asOnline(itemAt(cluster.cib.nodes, 0, '69:38'), state.history), '69:5'),
+      nodes: replaceAt(cluster.cib.nodes, 0, asOnline(itemAt(cluster.cib.nodes, 0, '68:38'), state.history), '68:5'),
     }),
   })
   return GateView$({
@@ -442,7 +432,7 @@ function view(x: RoleWitnessReading): GateView {
     rebooting: emptySet<NodeId>(),
     excused: emptySet<NodeId>(),
     memory: emptyMemory,
-    roles: config.remembers ? table(x) : null,
+    roles: table(x),
   })
 }
 
@@ -454,59 +444,57 @@ function gateRole(x: RoleWitnessReading): number {
 const settings: Settings<RoleWitnessConfig> = {
   fields: [
     { name: 'cluster', shape: ClusterShape, optional: true },
-    { name: 'remembers', shape: { kind: 'bool' }, optional: true },
     { name: 'errs', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     cluster: () => blockingClone(1),
-    remembers: () => true,
     errs: () => false,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 81, column: 25, text: 'afterHistory(record, historyOf(history, probe), config.cluster.cib, true)', field: 'record' },
-  /* 1 */ { kind: 'assign', file, line: 98, column: 5, text: 'truth := max(truth, get({ taskStart: started, taskPromote: promoted }, task) ?? stopped)', field: 'truth' },
-  /* 2 */ { kind: 'assign', file, line: 128, column: 5, text: 'history := withAgentResult(history, job, AgentResult(status: statusDone, code: code, at: 0), true)', field: 'history' },
-  /* 3 */ { kind: 'assign', file, line: 130, column: 5, text: 'history.failures := [ f with { count: 1 } for f in history.failures where f.task == taskDemote and not config.remembers ]', field: 'history' },
-  /* 4 */ { kind: 'assign', file, line: 135, column: 5, text: 'history.histories := [ h with { entries: [o for o in h.entries where not o.isLastFailure] } for h in history.histories ]', field: 'history' },
-  /* 5 */ { kind: 'if', file, line: 139, column: 8, text: 'lost' },
-  /* 6 */ { kind: 'assign', file, line: 142, column: 7, text: 'record := afterDelivery( record, outcome(job, statusDone, code, 0, false), historyOf(history, probe), config.cluster.cib )', field: 'record' },
-  /* 7 */ { kind: 'assign', file, line: 181, column: 5, text: 'record := known', field: 'record' },
-  /* 8 */ { kind: 'assign', file, line: 182, column: 5, text: 'history := emptyHistory', field: 'history' },
-  /* 9 */ { kind: 'assign', file, line: 183, column: 5, text: 'queue := []', field: 'queue' },
-  /* 10 */ { kind: 'when', file, line: 84, column: 10, text: 'not isUnseen', reason: 'the probe comes first' },
-  /* 11 */ { kind: 'when', file, line: 85, column: 10, text: 'queue == [] or task == taskStop and queue[size(queue) - 1] != taskStop', reason: 'only a stop overtakes' },
-  /* 12 */ { kind: 'when', file, line: 86, column: 10, text: 'not isActivation(jobFor(task)) or refusalOf(view(), self, jobFor(task), self) == None', reason: 'the gate refuses it' },
-  /* 13 */ { kind: 'assign', file, line: 88, column: 5, text: 'record := afterBeginning(record, task, false)', field: 'record' },
-  /* 14 */ { kind: 'if', file, line: 89, column: 8, text: 'lost' },
-  /* 15 */ { kind: 'assign', file, line: 92, column: 7, text: 'history := withPendingOperation(history, jobFor(task))', field: 'history' },
-  /* 16 */ { kind: 'assign', file, line: 93, column: 7, text: 'queue := append(queue, task)', field: 'queue' },
-  /* 17 */ { kind: 'when', file, line: 102, column: 10, text: 'first(queue) is Some(task)', reason: 'no action is in flight' },
-  /* 18 */ { kind: 'when', file, line: 103, column: 10, text: 'not (isUnseen and conduct == IsMissing)', reason: 'an agent is assumed to be installed where its resource was started by hand' },
-  /* 19 */ { kind: 'assign', file, line: 105, column: 5, text: 'queue := drop(queue, 1)', field: 'queue' },
-  /* 20 */ { kind: 'assign', file, line: 106, column: 5, text: 'isUnseen := false', field: 'isUnseen' },
-  /* 21 */ { kind: 'if', file, line: 107, column: 8, text: 'conduct in { Works, FailsLate }' },
-  /* 22 */ { kind: 'assign', file, line: 109, column: 7, text: 'truth := min(truth, get({ taskStop: stopped, taskDemote: started }, task) ?? promoted)', field: 'truth' },
-  /* 23 */ { kind: 'when', file, line: 121, column: 10, text: 'queue == [] and historyOf(history, probe).entries != []', reason: 'no monitor runs' },
-  /* 24 */ { kind: 'assign', file, line: 123, column: 5, text: 'history := withPendingOperation(history, job)', field: 'history' },
-  /* 25 */ { kind: 'when', file, line: 152, column: 10, text: 'not isUnseen', reason: 'the probe comes first' },
-  /* 26 */ { kind: 'assign', file, line: 154, column: 20, text: 'history := afterCleanup(history, CleanupRequest(refresh: true), None)', field: 'history' },
-  /* 27 */ { kind: 'if', file, line: 155, column: 28, text: 'queue == []' },
-  /* 28 */ { kind: 'assign', file, line: 155, column: 42, text: 'history := withoutHistory(history, probe.name)', field: 'history' },
-  /* 29 */ { kind: 'assign', file, line: 166, column: 9, text: 'truth := stopped', field: 'truth' },
-  /* 30 */ { kind: 'assign', file, line: 169, column: 24, text: 'truth := stopped', field: 'truth' },
-  /* 31 */ { kind: 'assign', file, line: 170, column: 24, text: 'truth := min(truth, started)', field: 'truth' },
-  /* 32 */ { kind: 'if', file, line: 171, column: 27, text: 'queue == []' },
-  /* 33 */ { kind: 'assign', file, line: 172, column: 9, text: 'truth := promoted', field: 'truth' },
-  /* 34 */ { kind: 'assign', file, line: 173, column: 9, text: 'isUnseen := true', field: 'isUnseen' },
-  /* 35 */ { kind: 'assign', file, line: 174, column: 9, text: 'history := withPendingOperation(history, probe)', field: 'history' },
-  /* 36 */ { kind: 'assign', file, line: 175, column: 9, text: 'record := afterBeginning(record, taskMonitor, false)', field: 'record' },
-  /* 37 */ { kind: 'assign', file, line: 176, column: 9, text: 'queue := [taskMonitor]', field: 'queue' },
-  /* 38 */ { kind: 'when', file, line: 188, column: 10, text: 'truth <= role or config.errs', reason: 'the operator has checked' },
-  /* 39 */ { kind: 'when', file, line: 189, column: 10, text: 'objectionTo(confirmation, table(), view().cluster) == None', reason: 'the cluster objects' },
-  /* 40 */ { kind: 'assign', file, line: 190, column: 5, text: 'record := recordOf(applyConfirmation(table(), confirmation, view().cluster), self, instanceIn(probe))', field: 'record' },
+  /* 0 */ { kind: 'assign', file, line: 74, column: 25, text: 'afterHistory(record, historyOf(history, probe), config.cluster.cib, true)', field: 'record' },
+  /* 1 */ { kind: 'assign', file, line: 91, column: 5, text: 'truth := max(truth, get({ taskStart: started, taskPromote: promoted }, task) ?? stopped)', field: 'truth' },
+  /* 2 */ { kind: 'assign', file, line: 121, column: 5, text: 'history := withAgentResult(history, job, AgentResult(status: statusDone, code: code, at: 0), true)', field: 'history' },
+  /* 3 */ { kind: 'assign', file, line: 123, column: 5, text: 'history.failures := []', field: 'history' },
+  /* 4 */ { kind: 'assign', file, line: 124, column: 5, text: 'history.histories := [ h with { entries: [o for o in h.entries where not o.isLastFailure] } for h in history.histories ]', field: 'history' },
+  /* 5 */ { kind: 'if', file, line: 128, column: 8, text: 'lost' },
+  /* 6 */ { kind: 'assign', file, line: 131, column: 7, text: 'record := afterDelivery( record, outcome(job, statusDone, code, 0, false), historyOf(history, probe), config.cluster.cib )', field: 'record' },
+  /* 7 */ { kind: 'assign', file, line: 170, column: 5, text: 'record := known', field: 'record' },
+  /* 8 */ { kind: 'assign', file, line: 171, column: 5, text: 'history := emptyHistory', field: 'history' },
+  /* 9 */ { kind: 'assign', file, line: 172, column: 5, text: 'queue := []', field: 'queue' },
+  /* 10 */ { kind: 'when', file, line: 77, column: 10, text: 'not isUnseen', reason: 'the probe comes first' },
+  /* 11 */ { kind: 'when', file, line: 78, column: 10, text: 'queue == [] or task == taskStop and queue[size(queue) - 1] != taskStop', reason: 'only a stop overtakes' },
+  /* 12 */ { kind: 'when', file, line: 79, column: 10, text: 'not isActivation(jobFor(task)) or refusalOf(view(), self, jobFor(task), self) == None', reason: 'the gate refuses it' },
+  /* 13 */ { kind: 'assign', file, line: 81, column: 5, text: 'record := afterBeginning(record, task, false)', field: 'record' },
+  /* 14 */ { kind: 'if', file, line: 82, column: 8, text: 'lost' },
+  /* 15 */ { kind: 'assign', file, line: 85, column: 7, text: 'history := withPendingOperation(history, jobFor(task))', field: 'history' },
+  /* 16 */ { kind: 'assign', file, line: 86, column: 7, text: 'queue := append(queue, task)', field: 'queue' },
+  /* 17 */ { kind: 'when', file, line: 95, column: 10, text: 'first(queue) is Some(task)', reason: 'no action is in flight' },
+  /* 18 */ { kind: 'when', file, line: 96, column: 10, text: 'not (isUnseen and conduct == IsMissing)', reason: 'an agent is assumed to be installed where its resource was started by hand' },
+  /* 19 */ { kind: 'assign', file, line: 98, column: 5, text: 'queue := drop(queue, 1)', field: 'queue' },
+  /* 20 */ { kind: 'assign', file, line: 99, column: 5, text: 'isUnseen := false', field: 'isUnseen' },
+  /* 21 */ { kind: 'if', file, line: 100, column: 8, text: 'conduct in { Works, FailsLate }' },
+  /* 22 */ { kind: 'assign', file, line: 102, column: 7, text: 'truth := min(truth, get({ taskStop: stopped, taskDemote: started }, task) ?? promoted)', field: 'truth' },
+  /* 23 */ { kind: 'when', file, line: 114, column: 10, text: 'queue == [] and historyOf(history, probe).entries != []', reason: 'no monitor runs' },
+  /* 24 */ { kind: 'assign', file, line: 116, column: 5, text: 'history := withPendingOperation(history, job)', field: 'history' },
+  /* 25 */ { kind: 'when', file, line: 141, column: 10, text: 'not isUnseen', reason: 'the probe comes first' },
+  /* 26 */ { kind: 'assign', file, line: 143, column: 20, text: 'history := afterCleanup(history, CleanupRequest(refresh: true), None)', field: 'history' },
+  /* 27 */ { kind: 'if', file, line: 144, column: 28, text: 'queue == []' },
+  /* 28 */ { kind: 'assign', file, line: 144, column: 42, text: 'history := withoutHistory(history, probe.name)', field: 'history' },
+  /* 29 */ { kind: 'assign', file, line: 155, column: 9, text: 'truth := stopped', field: 'truth' },
+  /* 30 */ { kind: 'assign', file, line: 158, column: 24, text: 'truth := stopped', field: 'truth' },
+  /* 31 */ { kind: 'assign', file, line: 159, column: 24, text: 'truth := min(truth, started)', field: 'truth' },
+  /* 32 */ { kind: 'if', file, line: 160, column: 27, text: 'queue == []' },
+  /* 33 */ { kind: 'assign', file, line: 161, column: 9, text: 'truth := promoted', field: 'truth' },
+  /* 34 */ { kind: 'assign', file, line: 162, column: 9, text: 'isUnseen := true', field: 'isUnseen' },
+  /* 35 */ { kind: 'assign', file, line: 163, column: 9, text: 'history := withPendingOperation(history, probe)', field: 'history' },
+  /* 36 */ { kind: 'assign', file, line: 164, column: 9, text: 'record := afterBeginning(record, taskMonitor, false)', field: 'record' },
+  /* 37 */ { kind: 'assign', file, line: 165, column: 9, text: 'queue := [taskMonitor]', field: 'queue' },
+  /* 38 */ { kind: 'when', file, line: 177, column: 10, text: 'truth <= role or config.errs', reason: 'the operator has checked' },
+  /* 39 */ { kind: 'when', file, line: 178, column: 10, text: 'objectionTo(confirmation, table(), view().cluster) == None', reason: 'the cluster objects' },
+  /* 40 */ { kind: 'assign', file, line: 179, column: 5, text: 'record := recordOf(applyConfirmation(table(), confirmation, view().cluster), self, instanceIn(probe))', field: 'record' },
 ]
 
 const rules: Rules<RoleWitnessConfig, RoleWitnessState> = {

@@ -107,7 +107,6 @@ const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory', 'roles')
 const Route$ = maker<Route>('source', 'target')
 const RscLocation$ = maker<Constraint>('kind', '_1')
-const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 const NotConfigured$ = maker<Refusal>('kind')
 const NotMigratable$ = maker<Refusal>('kind')
 const NoMigrationToComplete$ = maker<Refusal>('kind')
@@ -117,6 +116,7 @@ const WrongRole$ = maker<Refusal>('kind')
 const WithoutTicket$ = maker<Refusal>('kind', 'ticket')
 const TicketIsGranted$ = maker<Refusal>('kind', 'ticket')
 const WithoutQuorum$ = maker<Refusal>('kind')
+const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const RoleConfirmation$ = maker<RoleConfirmation>('resource', 'number', 'node', 'role')
 const FromResults$ = maker<RoleBasis>('kind')
@@ -178,8 +178,7 @@ export function ran(view: GateView, node: NodeId, task: string, code: number | n
     }),
   })
   const i = instanceIn(job)
-  let table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> = view2.roles ??
-    emptyMap<NodeId, SortedMap<Instance, RoleRecord>>()
+  let table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> = view2.roles
   const mayArrive = (get(view2.memory.unverified, job.name) ?? emptySet<Slot>()).items.some(slot => slot.node === node)
   const begun = afterBeginning(recordOf(table, node, i), task, mayArrive)
   table = setRecord(table, node, i, afterHistory(begun, historyOf(history, job), view2.cluster.cib, true))
@@ -309,13 +308,8 @@ export function twoOfThree(unique: boolean): Cluster {
   return cluster
 }
 
-/** The verdict of rings with and without records of roles. If they differ, it is one that no example expects. */
 export function verdict(view: GateView, node: NodeId, task: string): Refusal | null {
-  const target: NodeId = task === taskMigrateTo ? 2 : node
-  const refusal = refusalOf(view, node, jobFor(task), target)
-  return same(refusal, refusalOf(alter(view, { roles: null }), node, jobFor(task), target))
-    ? refusal
-    : MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: emptySet<NodeId>() })
+  return refusalOf(view, node, jobFor(task), task === taskMigrateTo ? 2 : node)
 }
 
 export function startOf(view: GateView, name2: string, number2: number | null): Refusal | null {
@@ -541,7 +535,7 @@ export function wrongExamples(): SortedSet<string> {
 
 export function firstRefreshed(view: GateView): GateView {
   let view2: GateView = view
-  const node = itemAt(view2.cluster.cib.nodes, 0, '251:14')
+  const node = itemAt(view2.cluster.cib.nodes, 0, '245:14')
   view2 = alter(view2, {
     cluster: alter(view2.cluster, {
       cib: alter(view2.cluster.cib, {
@@ -556,7 +550,7 @@ export function firstRefreshed(view: GateView): GateView {
               null,
             ),
           ),
-          '252:3',
+          '246:3',
         ),
       }),
     }),
@@ -574,32 +568,22 @@ export function claim(node: NodeId, role: number): RoleConfirmation {
 
 export function confirmed(view: GateView, role: number): GateView {
   let view2: GateView = view
-  view2 = alter(view2, {
-    roles: applyConfirmation(
-      view2.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
-      claim(1, role),
-      view2.cluster,
-    ),
-  })
+  view2 = alter(view2, { roles: applyConfirmation(view2.roles, claim(1, role), view2.cluster) })
   return view2
 }
 
 export function objectionOn(view: GateView, node: NodeId): Objection | null {
-  return objectionTo(
-    claim(node, stopped),
-    view.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
-    view.cluster,
-  )
+  return objectionTo(claim(node, stopped), view.roles, view.cluster)
 }
 
 /**
- * Whether node 3 is refused an action for the sake of this holder, which a ring before `rolesProtocol` overlooks.
+ * Whether node 3 is refused an action for the sake of this holder, and only because the gate has recorded its role.
  */
 export function isRemembered(view: GateView, task: string, holder: NodeId): boolean {
   return differ(
     refusalOf(view, 3, jobFor(task), 3),
     MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([holder]) }),
-    refusalOf(alter(view, { roles: null }), 3, jobFor(task), 3),
+    refusalOf(alter(view, { roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>() }), 3, jobFor(task), 3),
   )
 }
 
@@ -803,7 +787,7 @@ const settings: Settings<GateExaminerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 387, column: 16, text: 'wrong := Some(wrongExamples() + wrongRoleExamples())', field: 'wrong' },
+  /* 0 */ { kind: 'assign', file, line: 380, column: 16, text: 'wrong := Some(wrongExamples() + wrongRoleExamples())', field: 'wrong' },
 ]
 
 const rules: Rules<GateExaminerConfig, GateExaminerState> = {

@@ -182,7 +182,7 @@ const settingsOfRefusals: Settings<RefusalsConfig> = {
 }
 
 const sitesOfRefusals: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 29, column: 34, text: 'any := true', field: 'any' },
+  /* 0 */ { kind: 'assign', file, line: 30, column: 34, text: 'any := true', field: 'any' },
 ]
 
 const rulesOfRefusals: Rules<RefusalsConfig, RefusalsState> = {

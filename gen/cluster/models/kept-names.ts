@@ -22,7 +22,7 @@ import { type MachineFenced, MachineFencedShape } from '../../cluster/models/lif
 import { $hashes } from '../../hashes.ts'
 
 /**
- * Upgrades from release 0.4.2, whose CIB could give a node another name than the nodelist (rule 4 of `cluster/identity`).
+ * The state folders of release 0.4.2, whose CIB could give a node another name than the nodelist (rule 4 of `cluster/identity`).
  */
 
 const file = 'spec/cluster/models/kept-names.mu'

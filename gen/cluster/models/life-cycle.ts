@@ -13,7 +13,6 @@ import {
   has,
   indices,
   keysOf,
-  mapValues,
   merge,
   pairs,
   put,
@@ -61,6 +60,7 @@ import {
   SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { trial, value, withOption } from '../../cluster/models/cibs.ts'
+import { type ChangeCib, ChangeCibShape, type CibChange } from '../../cluster/models/editor.ts'
 import {
   type Carried,
   type Deliver,
@@ -253,7 +253,8 @@ const Relisted$ = maker<Relisted>('kind', 'listing', 'succeeded')
 const RequestShutdown$ = maker<ClusterRequest>('kind')
 const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 const SupplyCib$ = maker<SupplyCib>('kind', 'cluster')
-const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const Whole$ = maker<CibChange>('kind', 'cluster', 'changed')
+const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
 const Highest$ = maker<Carried>('kind', 'seq')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Word$ = maker<Carried>('kind', 'word')
@@ -285,26 +286,26 @@ export const dynamicList: Listing = Listing$({ dynamic: true, version: 0, ids: s
 export function cibWith(source: string, names: List<string>, hosts: SortedMap<NodeId, number>): Cluster {
   let cib: Cib = trial(names, true, List.of<number>())
   for (const h of indices(names).items) {
-    if (!among<string>(itemAt(names, h, '68:8'), 'a', 'b')) {
+    if (!among<string>(itemAt(names, h, '69:8'), 'a', 'b')) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          alter(itemAt(cib.nodes, h, '69:7'), {
+          alter(itemAt(cib.nodes, h, '70:7'), {
             permanent: replaceAt(
-              itemAt(cib.nodes, h, '69:7').permanent,
+              itemAt(cib.nodes, h, '70:7').permanent,
               0,
-              alter(itemAt(itemAt(cib.nodes, h, '69:7').permanent, 0, '69:7'), {
+              alter(itemAt(itemAt(cib.nodes, h, '70:7').permanent, 0, '70:7'), {
                 values: put(
-                  itemAt(itemAt(cib.nodes, h, '69:7').permanent, 0, '69:7').values,
+                  itemAt(itemAt(cib.nodes, h, '70:7').permanent, 0, '70:7').values,
                   'liked',
                   alter(value('', null, null), { score: 9 }),
                 ),
               }),
-              '69:7',
+              '70:7',
             ),
           }),
-          '69:7',
+          '70:7',
         ),
       })
     }
@@ -350,7 +351,7 @@ export function exported(export2: Export): Cluster {
       if (export2 === 'InMaintenance') return withOption(exported('Current'), 'maintenance-mode', true)
       return cibWith('shop', List.of<string>('a', 'b'), mapOf<NodeId, number>([[1, 0], [2, 1]]))
     },
-    '89:1',
+    '90:1',
   )
 }
 
@@ -374,6 +375,8 @@ export function firstCib(): Cluster {
 }
 
 export interface InstallationConfig {
+  /** Otherwise the node's own file has dropped it, so the members ignore its `Introduction`. */
+  readonly listsItself: boolean
   readonly export: Export
   /** The overhaul before the first start. */
   readonly first: Overhaul | null
@@ -409,7 +412,7 @@ const fences: Named = fences$({ kind: 'fences' })
 /** The state before `start`. */
 function freshOfInstallation({ config, self }: InstallationGiven): InstallationState {
   return {
-    name: valueAt(machines, self, '123:18'),
+    name: valueAt(machines, self, '126:18'),
     listed: machines,
     version: 0,
     key: 'key',
@@ -526,7 +529,7 @@ function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
     26,
     reuses ? merge(state.listed, mapOf<NodeId, string>([[3, 'z']])) : dropKeys(state.listed, setOf<NodeId>([3])),
   )
-  state.version = x.wrote(27, int(state.version + 1, '196:16'))
+  state.version = x.wrote(27, int(state.version + 1, '203:16'))
   x.emit(Relisted$({
     kind: 'Relisted',
     listing: Listing$({ dynamic: config.dynamic, version: state.version, ids: keysOf(state.listed) }),
@@ -547,10 +550,10 @@ function onStopNode(x: InstallationWork): void {
 
 function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): void {
   x.emit(SupplyCib$({ kind: 'SupplyCib', cluster: exported(export2) }))
-  x.emit(SubmitRequest$({
-    kind: 'Ask',
+  x.emit(ChangeCib$({
+    kind: 'ChangeCib',
     id: 1,
-    order: Configure$({ kind: 'Configure', cluster: exported(export2), changed: emptySet<string>() }),
+    change: Whole$({ kind: 'Whole', cluster: exported(export2), changed: emptySet<string>() }),
   }))
 }
 
@@ -574,10 +577,10 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(32, Math.max(state.highest, int(seq + 1, '222:33')))
+    state.highest = x.wrote(32, Math.max(state.highest, int(seq + 1, '229:33')))
     state.silent = x.wrote(33, without(state.silent, setOf<NodeId>([from2])))
     if (!x.asked(34, size(state.silent) === 0)) return x.refuse(34) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '225:30'), seq: state.highest })
+    const ring = Ring$({ rep: min(state.view, '232:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -641,7 +644,7 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
     state.key = x.wrote(9, 'new key')
   }
   if (x.asked(10, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
-    state.highest = x.wrote(11, int(state.highest + 2, '162:18'))
+    state.highest = x.wrote(11, int(state.highest + 2, '165:18'))
     state.disk = x.wrote(12, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
     state.diskHome = x.wrote(
       13,
@@ -657,10 +660,14 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
 }
 
 function describe(x: InstallationWork): void {
-  const { config, state } = x
-  const names = mapValues(
-    state.listed,
-    one => NodeName$({ name: one, key: one, id: value('', null, null), unnamed: false, satellite: false }),
+  const { config, self, state } = x
+  const names = mapOf<NodeId, NodeName>(
+    pairs(state.listed).filter(([n, one]) => config.listsItself || n !== self).map(
+      ([n, one]) => [
+        n,
+        NodeName$({ name: one, key: one, id: value('', null, null), unnamed: false, satellite: false }),
+      ] as const
+    ),
   )
   const file2 = NodelistFile$({ version: state.version, dynamic: config.dynamic, names })
   const cluster: string = given(state.disk, it => it !== null ? it.current.cluster.source : 'first')
@@ -678,12 +685,14 @@ function describe(x: InstallationWork): void {
 
 const settingsOfInstallation: Settings<InstallationConfig> = {
   fields: [
+    { name: 'listsItself', shape: { kind: 'bool' }, optional: true },
     { name: 'export', shape: ExportShape, optional: true },
     { name: 'first', shape: { kind: 'option', of: OverhaulShape }, optional: true },
     { name: 'dynamic', shape: { kind: 'bool' }, optional: true },
     { name: 'full', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
+    listsItself: () => true,
     export: () => 'Current',
     first: () => null,
     dynamic: () => false,
@@ -693,45 +702,45 @@ const settingsOfInstallation: Settings<InstallationConfig> = {
 }
 
 const sitesOfInstallation: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 153, column: 8, text: 'overhaul in { Renamed, Replaced }' },
-  /* 1 */ { kind: 'assign', file, line: 154, column: 7, text: 'name := "z"', field: 'name' },
-  /* 2 */ { kind: 'assign', file, line: 155, column: 7, text: 'listed[self] := name', field: 'listed' },
-  /* 3 */ { kind: 'assign', file, line: 156, column: 7, text: 'version := 1', field: 'version' },
-  /* 4 */ { kind: 'if', file, line: 158, column: 8, text: 'overhaul == Misnamed' },
-  /* 5 */ { kind: 'assign', file, line: 158, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
-  /* 6 */ { kind: 'if', file, line: 159, column: 8, text: 'overhaul == EarlierFolder' },
-  /* 7 */ { kind: 'assign', file, line: 159, column: 36, text: 'diskHome := None', field: 'diskHome' },
-  /* 8 */ { kind: 'if', file, line: 160, column: 8, text: 'overhaul == Rekeyed' },
-  /* 9 */ { kind: 'assign', file, line: 160, column: 30, text: 'key := "new key"', field: 'key' },
-  /* 10 */ { kind: 'if', file, line: 161, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
-  /* 11 */ { kind: 'assign', file, line: 162, column: 7, text: 'highest := highest + 2', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 163, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
-  /* 13 */ { kind: 'assign', file, line: 164, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
-  /* 14 */ { kind: 'if', file, line: 166, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
-  /* 15 */ { kind: 'assign', file, line: 167, column: 7, text: 'disk := None', field: 'disk' },
-  /* 16 */ { kind: 'assign', file, line: 168, column: 7, text: 'diskHome := None', field: 'diskHome' },
-  /* 17 */ { kind: 'assign', file, line: 169, column: 7, text: 'diskNames := {}', field: 'diskNames' },
-  /* 18 */ { kind: 'assign', file, line: 170, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
-  /* 19 */ { kind: 'assign', file, line: 142, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
-  /* 20 */ { kind: 'assign', file, line: 146, column: 5, text: 'planned := None', field: 'planned' },
-  /* 21 */ { kind: 'if', file, line: 150, column: 8, text: 'diskNames != {}' },
-  /* 22 */ { kind: 'if', file, line: 174, column: 8, text: 'not config.full' },
-  /* 23 */ { kind: 'assign', file, line: 174, column: 26, text: 'disk := Some(stored)', field: 'disk' },
-  /* 24 */ { kind: 'assign', file, line: 176, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
-  /* 25 */ { kind: 'assign', file, line: 177, column: 28, text: 'diskNames := kept', field: 'diskNames' },
-  /* 26 */ { kind: 'assign', file, line: 195, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
-  /* 27 */ { kind: 'assign', file, line: 196, column: 5, text: 'version := version + 1', field: 'version' },
-  /* 28 */ { kind: 'assign', file, line: 201, column: 5, text: 'listed[3] := "y"', field: 'listed' },
-  /* 29 */ { kind: 'assign', file, line: 211, column: 5, text: 'view := members', field: 'view' },
-  /* 30 */ { kind: 'assign', file, line: 212, column: 5, text: 'silent := members', field: 'silent' },
-  /* 31 */ { kind: 'assign', file, line: 213, column: 5, text: 'targets := {}', field: 'targets' },
-  /* 32 */ { kind: 'assign', file, line: 222, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 33 */ { kind: 'assign', file, line: 223, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 34 */ { kind: 'when', file, line: 224, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 35 */ { kind: 'if', file, line: 233, column: 8, text: 'job.task != taskMonitor' },
-  /* 36 */ { kind: 'assign', file, line: 234, column: 7, text: 'active := job.task == taskStart', field: 'active' },
-  /* 37 */ { kind: 'assign', file, line: 247, column: 5, text: 'targets[node] := request.name', field: 'targets' },
-  /* 38 */ { kind: 'assign', file, line: 255, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 0 */ { kind: 'if', file, line: 156, column: 8, text: 'overhaul in { Renamed, Replaced }' },
+  /* 1 */ { kind: 'assign', file, line: 157, column: 7, text: 'name := "z"', field: 'name' },
+  /* 2 */ { kind: 'assign', file, line: 158, column: 7, text: 'listed[self] := name', field: 'listed' },
+  /* 3 */ { kind: 'assign', file, line: 159, column: 7, text: 'version := 1', field: 'version' },
+  /* 4 */ { kind: 'if', file, line: 161, column: 8, text: 'overhaul == Misnamed' },
+  /* 5 */ { kind: 'assign', file, line: 161, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
+  /* 6 */ { kind: 'if', file, line: 162, column: 8, text: 'overhaul == EarlierFolder' },
+  /* 7 */ { kind: 'assign', file, line: 162, column: 36, text: 'diskHome := None', field: 'diskHome' },
+  /* 8 */ { kind: 'if', file, line: 163, column: 8, text: 'overhaul == Rekeyed' },
+  /* 9 */ { kind: 'assign', file, line: 163, column: 30, text: 'key := "new key"', field: 'key' },
+  /* 10 */ { kind: 'if', file, line: 164, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
+  /* 11 */ { kind: 'assign', file, line: 165, column: 7, text: 'highest := highest + 2', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 166, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
+  /* 13 */ { kind: 'assign', file, line: 167, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
+  /* 14 */ { kind: 'if', file, line: 169, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
+  /* 15 */ { kind: 'assign', file, line: 170, column: 7, text: 'disk := None', field: 'disk' },
+  /* 16 */ { kind: 'assign', file, line: 171, column: 7, text: 'diskHome := None', field: 'diskHome' },
+  /* 17 */ { kind: 'assign', file, line: 172, column: 7, text: 'diskNames := {}', field: 'diskNames' },
+  /* 18 */ { kind: 'assign', file, line: 173, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
+  /* 19 */ { kind: 'assign', file, line: 145, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
+  /* 20 */ { kind: 'assign', file, line: 149, column: 5, text: 'planned := None', field: 'planned' },
+  /* 21 */ { kind: 'if', file, line: 153, column: 8, text: 'diskNames != {}' },
+  /* 22 */ { kind: 'if', file, line: 177, column: 8, text: 'not config.full' },
+  /* 23 */ { kind: 'assign', file, line: 177, column: 26, text: 'disk := Some(stored)', field: 'disk' },
+  /* 24 */ { kind: 'assign', file, line: 179, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
+  /* 25 */ { kind: 'assign', file, line: 180, column: 28, text: 'diskNames := kept', field: 'diskNames' },
+  /* 26 */ { kind: 'assign', file, line: 202, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
+  /* 27 */ { kind: 'assign', file, line: 203, column: 5, text: 'version := version + 1', field: 'version' },
+  /* 28 */ { kind: 'assign', file, line: 208, column: 5, text: 'listed[3] := "y"', field: 'listed' },
+  /* 29 */ { kind: 'assign', file, line: 218, column: 5, text: 'view := members', field: 'view' },
+  /* 30 */ { kind: 'assign', file, line: 219, column: 5, text: 'silent := members', field: 'silent' },
+  /* 31 */ { kind: 'assign', file, line: 220, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 32 */ { kind: 'assign', file, line: 229, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 33 */ { kind: 'assign', file, line: 230, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 34 */ { kind: 'when', file, line: 231, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 35 */ { kind: 'if', file, line: 240, column: 8, text: 'job.task != taskMonitor' },
+  /* 36 */ { kind: 'assign', file, line: 241, column: 7, text: 'active := job.task == taskStart', field: 'active' },
+  /* 37 */ { kind: 'assign', file, line: 254, column: 5, text: 'targets[node] := request.name', field: 'targets' },
+  /* 38 */ { kind: 'assign', file, line: 262, column: 5, text: 'targets := {}', field: 'targets' },
 ]
 
 const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
@@ -783,6 +792,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     | Relisted
     | SubmitRequest
     | SupplyCib
+    | ChangeCib
     | Multicast
     | Announced
     | Regular
@@ -830,6 +840,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     RelistedShape,
     SubmitRequestShape,
     SupplyCibShape,
+    ChangeCibShape,
     MulticastShape,
     AnnouncedShape,
     RegularShape,
@@ -920,8 +931,8 @@ function onMachineFenced(x: MachinesWork, { name: name2, node: target }: Machine
     4,
     'fencesThatMachine',
     has(state.serving, target)
-      ? name2 === valueAt(state.serving, target, '278:65')
-      : among<string>(name2, valueAt(machines, target, '278:96'), 'z'),
+      ? name2 === valueAt(state.serving, target, '285:65')
+      : among<string>(name2, valueAt(machines, target, '285:96'), 'z'),
   )
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
@@ -929,11 +940,11 @@ function onMachineFenced(x: MachinesWork, { name: name2, node: target }: Machine
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
-  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '283:22')))
+  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '290:22')))
   x.assert(
     8,
     'oneNodeEach',
-    itemAt(cluster.cib.nodes, host, '284:25').name === valueAt(state.booted, node, '284:57') &&
+    itemAt(cluster.cib.nodes, host, '291:25').name === valueAt(state.booted, node, '291:57') &&
       size(cluster.cib.nodes) === size(cluster.hosts),
   )
 }
@@ -950,16 +961,16 @@ const settingsOfMachines: Settings<MachinesConfig> = {
 }
 
 const sitesOfMachines: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 270, column: 5, text: 'booted[node] := name', field: 'booted' },
-  /* 1 */ { kind: 'assign', file, line: 271, column: 5, text: 'running := running - { formerly }', field: 'running' },
-  /* 2 */ { kind: 'assign', file, line: 274, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
-  /* 3 */ { kind: 'assert', file, line: 275, column: 18, text: 'size(running) <= 1' },
-  /* 4 */ { kind: 'assert', file, line: 278, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
-  /* 5 */ { kind: 'assign', file, line: 279, column: 5, text: 'running := running - { name }', field: 'running' },
-  /* 6 */ { kind: 'when', file, line: 282, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 7 */ { kind: 'assign', file, line: 283, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
-  /* 8 */ { kind: 'assert', file, line: 284, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
-  /* 9 */ { kind: 'assign', file, line: 286, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
+  /* 0 */ { kind: 'assign', file, line: 277, column: 5, text: 'booted[node] := name', field: 'booted' },
+  /* 1 */ { kind: 'assign', file, line: 278, column: 5, text: 'running := running - { formerly }', field: 'running' },
+  /* 2 */ { kind: 'assign', file, line: 281, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
+  /* 3 */ { kind: 'assert', file, line: 282, column: 18, text: 'size(running) <= 1' },
+  /* 4 */ { kind: 'assert', file, line: 285, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
+  /* 5 */ { kind: 'assign', file, line: 286, column: 5, text: 'running := running - { name }', field: 'running' },
+  /* 6 */ { kind: 'when', file, line: 289, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 7 */ { kind: 'assign', file, line: 290, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
+  /* 8 */ { kind: 'assert', file, line: 291, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
+  /* 9 */ { kind: 'assign', file, line: 293, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
 ]
 
 const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
@@ -1040,9 +1051,9 @@ const settingsOfFolders: Settings<FoldersConfig> = {
 }
 
 const sitesOfFolders: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 291, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 292, column: 24, text: 'cluster.source != "staging"' },
-  /* 2 */ { kind: 'assert', file, line: 293, column: 29, text: 'cluster.source != "first"' },
+  /* 0 */ { kind: 'when', file, line: 298, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 299, column: 24, text: 'cluster.source != "staging"' },
+  /* 2 */ { kind: 'assert', file, line: 300, column: 29, text: 'cluster.source != "first"' },
 ]
 
 const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
@@ -1109,7 +1120,7 @@ function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId)
   x.assert(
     0,
     'keepsListed',
-    itemAt(stored.current.lineage, 0, '423:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+    itemAt(stored.current.lineage, 0, '425:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
   )
 }
 
@@ -1120,7 +1131,7 @@ const settingsOfSupplied: Settings<SuppliedConfig> = {
 }
 
 const sitesOfSupplied: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 423, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+  /* 0 */ { kind: 'assert', file, line: 425, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
 ]
 
 const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {

@@ -23,7 +23,6 @@ import {
   type AgentExited,
   AgentExitedShape,
   type Cluster,
-  type ClusterRequest,
   type CompareParameters,
   CompareParametersShape,
   type Execute,
@@ -36,12 +35,11 @@ import {
   ReconfiguredShape,
   type RunAgent,
   RunAgentShape,
-  type SubmitRequest,
-  SubmitRequestShape,
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
 import { preferring, set, sized, trial, value, withAddressAfter } from '../../cluster/models/cibs.ts'
+import { type ChangeCib, ChangeCibShape, type CibChange } from '../../cluster/models/editor.ts'
 import { type Command, CommandShape, type Fail, FailShape, labelIn } from '../../cluster/models/world.ts'
 import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
@@ -117,8 +115,8 @@ export const DeleteGuestShape: RecordShape = { kind: 'record', name: 'DeleteGues
 
 const GuestResult$ = maker<GuestResult>('kind', 'job', 'code', 'definition')
 const copies$ = maker<Copies>('kind', 'job')
-const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
-const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
+const Whole$ = maker<CibChange>('kind', 'cluster', 'changed')
+const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
 const Command$ = maker<Command>('kind', 'wish')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
@@ -146,8 +144,8 @@ export function withNewAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '286:3'), { type: 'Other' }),
-        '286:3',
+        alter(itemAt(cluster.cib.resources, 0, '289:3'), { type: 'Other' }),
+        '289:3',
       ),
     }),
   })
@@ -161,13 +159,13 @@ export function onStandby(given2: Cluster): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '291:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '294:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['standby', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, 0, '291:91').permanent,
+            itemAt(given2.cib.nodes, 0, '294:91').permanent,
           ),
         }),
-        '291:3',
+        '294:3',
       ),
     }),
   })
@@ -180,7 +178,7 @@ export function onStandby(given2: Cluster): Cluster {
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
-  const guest = itemAt(cib.resources, 0, '310:15')
+  const guest = itemAt(cib.resources, 0, '313:15')
   const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
   const clone = alter(guest, {
     name: 'guests',
@@ -278,7 +276,7 @@ function onGuestCall(x: HypervisorsWork, { job, target, definition }: GuestCall,
       if (x.asked(5, t === taskStart)) {
         state.overlooked = x.wrote(6, size(state.guests) !== 0)
         state.guests = x.wrote(7, union(state.guests, setOf<NodeId>([peer])))
-        state.starts = x.wrote(8, int(state.starts + 1, '57:19'))
+        state.starts = x.wrote(8, int(state.starts + 1, '58:19'))
         state.startedAs = x.wrote(9, definition)
         break matched
       }
@@ -326,26 +324,26 @@ const settingsOfHypervisors: Settings<HypervisorsConfig> = {
 }
 
 const sitesOfHypervisors: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 43, column: 13, text: 'failing := true', field: 'failing' },
-  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
-  /* 2 */ { kind: 'assign', file, line: 46, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
-  /* 3 */ { kind: 'assign', file, line: 48, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
-  /* 4 */ { kind: 'when', file, line: 50, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
-  /* 5 */ { kind: 'where', file, line: 54, column: 15, text: 't == taskStart' },
-  /* 6 */ { kind: 'assign', file, line: 55, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
-  /* 7 */ { kind: 'assign', file, line: 56, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
-  /* 8 */ { kind: 'assign', file, line: 57, column: 9, text: 'starts := starts + 1', field: 'starts' },
-  /* 9 */ { kind: 'assign', file, line: 58, column: 9, text: 'startedAs := definition', field: 'startedAs' },
-  /* 10 */ { kind: 'where', file, line: 60, column: 15, text: 't == taskReloadAgent' },
-  /* 11 */ { kind: 'assign', file, line: 60, column: 39, text: 'reloaded := true', field: 'reloaded' },
-  /* 12 */ { kind: 'where', file, line: 61, column: 15, text: 't == taskStop' },
-  /* 13 */ { kind: 'if', file, line: 61, column: 35, text: 'found' },
-  /* 14 */ { kind: 'assign', file, line: 61, column: 43, text: 'guests := guests - { peer }', field: 'guests' },
-  /* 15 */ { kind: 'where', file, line: 62, column: 15, text: 't == taskMigrateTo' },
-  /* 16 */ { kind: 'if', file, line: 62, column: 40, text: 'peer in guests and target not in unpowered' },
-  /* 17 */ { kind: 'assign', file, line: 63, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
-  /* 18 */ { kind: 'if', file, line: 69, column: 8, text: 'failing and job.task in { taskMigrateTo, taskMigrateFrom }' },
-  /* 19 */ { kind: 'assign', file, line: 70, column: 7, text: 'failing := false', field: 'failing' },
+  /* 0 */ { kind: 'assign', file, line: 44, column: 13, text: 'failing := true', field: 'failing' },
+  /* 1 */ { kind: 'assign', file, line: 46, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
+  /* 2 */ { kind: 'assign', file, line: 47, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
+  /* 3 */ { kind: 'assign', file, line: 49, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
+  /* 4 */ { kind: 'when', file, line: 51, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
+  /* 5 */ { kind: 'where', file, line: 55, column: 15, text: 't == taskStart' },
+  /* 6 */ { kind: 'assign', file, line: 56, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
+  /* 7 */ { kind: 'assign', file, line: 57, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
+  /* 8 */ { kind: 'assign', file, line: 58, column: 9, text: 'starts := starts + 1', field: 'starts' },
+  /* 9 */ { kind: 'assign', file, line: 59, column: 9, text: 'startedAs := definition', field: 'startedAs' },
+  /* 10 */ { kind: 'where', file, line: 61, column: 15, text: 't == taskReloadAgent' },
+  /* 11 */ { kind: 'assign', file, line: 61, column: 39, text: 'reloaded := true', field: 'reloaded' },
+  /* 12 */ { kind: 'where', file, line: 62, column: 15, text: 't == taskStop' },
+  /* 13 */ { kind: 'if', file, line: 62, column: 35, text: 'found' },
+  /* 14 */ { kind: 'assign', file, line: 62, column: 43, text: 'guests := guests - { peer }', field: 'guests' },
+  /* 15 */ { kind: 'where', file, line: 63, column: 15, text: 't == taskMigrateTo' },
+  /* 16 */ { kind: 'if', file, line: 63, column: 40, text: 'peer in guests and target not in unpowered' },
+  /* 17 */ { kind: 'assign', file, line: 64, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
+  /* 18 */ { kind: 'if', file, line: 70, column: 8, text: 'failing and job.task in { taskMigrateTo, taskMigrateFrom }' },
+  /* 19 */ { kind: 'assign', file, line: 71, column: 7, text: 'failing := false', field: 'failing' },
 ]
 
 const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
@@ -488,10 +486,10 @@ function onDeleteGuest(x: GuestAgentWork): void {
       resources: new List<ResourceEntry>(without2.cib.resources.items.filter(r => r.name !== 'web')),
     }),
   })
-  x.emit(SubmitRequest$({
-    kind: 'Ask',
-    id: 0,
-    order: Configure$({ kind: 'Configure', cluster: without2, changed: emptySet<string>() }),
+  x.emit(ChangeCib$({
+    kind: 'ChangeCib',
+    id: -10,
+    change: Whole$({ kind: 'Whole', cluster: without2, changed: emptySet<string>() }),
   }))
 }
 
@@ -585,18 +583,18 @@ const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
 }
 
 const sitesOfGuestAgent: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 135, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
-  /* 1 */ { kind: 'assign', file, line: 136, column: 17, text: 'recorded := None', field: 'recorded' },
-  /* 2 */ { kind: 'assign', file, line: 139, column: 5, text: 'reprobing := false', field: 'reprobing' },
-  /* 3 */ { kind: 'assign', file, line: 97, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 4 */ { kind: 'assign', file, line: 98, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 5 */ { kind: 'assign', file, line: 101, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
-  /* 6 */ { kind: 'assign', file, line: 102, column: 5, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 7 */ { kind: 'assign', file, line: 110, column: 29, text: 'reprobing := job.task == taskMonitor and action < 0', field: 'reprobing' },
-  /* 8 */ { kind: 'if', file, line: 118, column: 8, text: 'job.name == "address"' },
-  /* 9 */ { kind: 'assign', file, line: 119, column: 7, text: 'startedAddress := startedAddress or job.task == taskStart', field: 'startedAddress' },
-  /* 10 */ { kind: 'where', file, line: 126, column: 15, text: 't == taskExpect' },
-  /* 11 */ { kind: 'where', file, line: 127, column: 15, text: 't == taskMigrateTo' },
+  /* 0 */ { kind: 'assign', file, line: 136, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
+  /* 1 */ { kind: 'assign', file, line: 137, column: 17, text: 'recorded := None', field: 'recorded' },
+  /* 2 */ { kind: 'assign', file, line: 140, column: 5, text: 'reprobing := false', field: 'reprobing' },
+  /* 3 */ { kind: 'assign', file, line: 98, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 4 */ { kind: 'assign', file, line: 99, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 5 */ { kind: 'assign', file, line: 102, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
+  /* 6 */ { kind: 'assign', file, line: 103, column: 5, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 7 */ { kind: 'assign', file, line: 111, column: 29, text: 'reprobing := job.task == taskMonitor and action < 0', field: 'reprobing' },
+  /* 8 */ { kind: 'if', file, line: 119, column: 8, text: 'job.name == "address"' },
+  /* 9 */ { kind: 'assign', file, line: 120, column: 7, text: 'startedAddress := startedAddress or job.task == taskStart', field: 'startedAddress' },
+  /* 10 */ { kind: 'where', file, line: 127, column: 15, text: 't == taskExpect' },
+  /* 11 */ { kind: 'where', file, line: 128, column: 15, text: 't == taskMigrateTo' },
 ]
 
 const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
@@ -616,7 +614,7 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
 /** Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does. */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   hears: Synchronized | Reconfigured | Planned | DeleteGuest | Evacuate | Execute | CompareParameters | RunAgent,
-  emits: AgentExited | SubmitRequest | Command | ParametersCompared,
+  emits: AgentExited | ChangeCib | Command | ParametersCompared,
   messages: GuestResult | GuestCall,
 }> = {
   kind: 'machine',
@@ -639,7 +637,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
     RunAgentShape,
   ],
   sends: [GuestCallShape],
-  emits: [AgentExitedShape, SubmitRequestShape, CommandShape, ParametersComparedShape],
+  emits: [AgentExitedShape, ChangeCibShape, CommandShape, ParametersComparedShape],
   sites: sitesOfGuestAgent,
   rules: rulesOfGuestAgent,
   configure: (self, given) => configure(settingsOfGuestAgent, self, given),

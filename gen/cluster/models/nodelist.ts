@@ -249,10 +249,10 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(3, Math.max(state.highest, int(seq + 1, '59:33')))
+    state.highest = x.wrote(3, Math.max(state.highest, int(seq + 1, '60:33')))
     state.silent = x.wrote(4, without(state.silent, setOf<NodeId>([from2])))
     if (!x.asked(5, size(state.silent) === 0)) return x.refuse(5) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '62:30'), seq: state.highest })
+    const ring = Ring$({ rep: min(state.view, '63:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -311,14 +311,14 @@ const settingsOfSurroundings: Settings<SurroundingsConfig> = {
 }
 
 const sitesOfSurroundings: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 48, column: 5, text: 'view := members', field: 'view' },
-  /* 1 */ { kind: 'assign', file, line: 49, column: 5, text: 'silent := members', field: 'silent' },
-  /* 2 */ { kind: 'assign', file, line: 50, column: 5, text: 'lost := {}', field: 'lost' },
-  /* 3 */ { kind: 'assign', file, line: 59, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 4 */ { kind: 'assign', file, line: 60, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 5 */ { kind: 'when', file, line: 61, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 6 */ { kind: 'assign', file, line: 73, column: 5, text: 'lost := lost + { node }', field: 'lost' },
-  /* 7 */ { kind: 'assign', file, line: 78, column: 5, text: 'lost := {}', field: 'lost' },
+  /* 0 */ { kind: 'assign', file, line: 49, column: 5, text: 'view := members', field: 'view' },
+  /* 1 */ { kind: 'assign', file, line: 50, column: 5, text: 'silent := members', field: 'silent' },
+  /* 2 */ { kind: 'assign', file, line: 51, column: 5, text: 'lost := {}', field: 'lost' },
+  /* 3 */ { kind: 'assign', file, line: 60, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 4 */ { kind: 'assign', file, line: 61, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 5 */ { kind: 'when', file, line: 62, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 6 */ { kind: 'assign', file, line: 74, column: 5, text: 'lost := lost + { node }', field: 'lost' },
+  /* 7 */ { kind: 'assign', file, line: 79, column: 5, text: 'lost := {}', field: 'lost' },
 ]
 
 const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
@@ -471,7 +471,7 @@ function onAmendNodes(x: NodelistLawsWork, { added, removed }: AmendNodes, node:
     14,
     'listedAndSeen',
     keysOf(added).items.every(
-      n => has(valueAt(state.rings, node, '131:37'), n) &&
+      n => has(valueAt(state.rings, node, '132:37'), n) &&
         deciding(x, node).items.every(ids => size(ids) === 0 || has(ids, n))
     ),
   )
@@ -480,11 +480,11 @@ function onAmendNodes(x: NodelistLawsWork, { added, removed }: AmendNodes, node:
     'onlyByDelisting',
     size(removed) === 0 ||
       same(removed, setOf<NodeId>([3])) &&
-        meets(state.edges, valueAt(state.rings, node, '134:57')) &&
+        meets(state.edges, valueAt(state.rings, node, '135:57')) &&
         same(deciding(x, node), setOf<SortedSet<NodeId>>([without(everybody, setOf<NodeId>([3]))])),
   )
-  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '136:47'), state.unfenced)))
-  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '138:30')) >= 2)
+  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '137:47'), state.unfenced)))
+  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '139:30')) >= 2)
   state.removals = x.wrote(18, state.removals || size(removed) !== 0)
 }
 
@@ -495,8 +495,8 @@ function fileOfNodelistLaws({ state }: NodelistLawsReading, node: NodeId): Listi
 function deciding(x: NodelistLawsReading, node: NodeId): SortedSet<SortedSet<NodeId>> {
   const { state } = x
   return setOf<SortedSet<NodeId>>(
-    valueAt(state.rings, node, '105:28').items.filter(
-      n => !valueAt(state.rings, node, '105:54').items.some(
+    valueAt(state.rings, node, '106:28').items.filter(
+      n => !valueAt(state.rings, node, '106:54').items.some(
         m => fileOfNodelistLaws(x, m).version > fileOfNodelistLaws(x, n).version
       )
     ).map(n => fileOfNodelistLaws(x, n).ids),
@@ -510,25 +510,25 @@ const settingsOfNodelistLaws: Settings<NodelistLawsConfig> = {
 }
 
 const sitesOfNodelistLaws: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 108, column: 5, text: 'rings[node] := members', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 109, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 2 */ { kind: 'if', file, line: 110, column: 8, text: 'size(members) >= 2' },
-  /* 3 */ { kind: 'assign', file, line: 110, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
-  /* 4 */ { kind: 'assign', file, line: 112, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
-  /* 5 */ { kind: 'when', file, line: 114, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'if', file, line: 115, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
-  /* 7 */ { kind: 'assign', file, line: 115, column: 67, text: 'edges := edges + { node }', field: 'edges' },
-  /* 8 */ { kind: 'assign', file, line: 116, column: 5, text: 'files[node] := listing', field: 'files' },
-  /* 9 */ { kind: 'assign', file, line: 117, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 10 */ { kind: 'assign', file, line: 120, column: 5, text: 'files := files - { node }', field: 'files' },
-  /* 11 */ { kind: 'assign', file, line: 121, column: 5, text: 'edges := edges - { node }', field: 'edges' },
-  /* 12 */ { kind: 'assert', file, line: 125, column: 26, text: 'node in prompted' },
-  /* 13 */ { kind: 'assign', file, line: 126, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
-  /* 14 */ { kind: 'assert', file, line: 131, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
-  /* 15 */ { kind: 'assert', file, line: 134, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
-  /* 16 */ { kind: 'assert', file, line: 136, column: 29, text: 'not removed meets rings[node] + unfenced' },
-  /* 17 */ { kind: 'assert', file, line: 138, column: 25, text: 'size(rings[node]) >= 2' },
-  /* 18 */ { kind: 'assign', file, line: 139, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
+  /* 0 */ { kind: 'assign', file, line: 109, column: 5, text: 'rings[node] := members', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 110, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 2 */ { kind: 'if', file, line: 111, column: 8, text: 'size(members) >= 2' },
+  /* 3 */ { kind: 'assign', file, line: 111, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
+  /* 4 */ { kind: 'assign', file, line: 113, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
+  /* 5 */ { kind: 'when', file, line: 115, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'if', file, line: 116, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
+  /* 7 */ { kind: 'assign', file, line: 116, column: 67, text: 'edges := edges + { node }', field: 'edges' },
+  /* 8 */ { kind: 'assign', file, line: 117, column: 5, text: 'files[node] := listing', field: 'files' },
+  /* 9 */ { kind: 'assign', file, line: 118, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 10 */ { kind: 'assign', file, line: 121, column: 5, text: 'files := files - { node }', field: 'files' },
+  /* 11 */ { kind: 'assign', file, line: 122, column: 5, text: 'edges := edges - { node }', field: 'edges' },
+  /* 12 */ { kind: 'assert', file, line: 126, column: 26, text: 'node in prompted' },
+  /* 13 */ { kind: 'assign', file, line: 127, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
+  /* 14 */ { kind: 'assert', file, line: 132, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
+  /* 15 */ { kind: 'assert', file, line: 135, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
+  /* 16 */ { kind: 'assert', file, line: 137, column: 29, text: 'not removed meets rings[node] + unfenced' },
+  /* 17 */ { kind: 'assert', file, line: 139, column: 25, text: 'size(rings[node]) >= 2' },
+  /* 18 */ { kind: 'assign', file, line: 140, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
 ]
 
 const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
@@ -636,10 +636,10 @@ const settingsOfSilence: Settings<SilenceConfig> = {
 }
 
 const sitesOfSilence: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 145, column: 52, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 146, column: 49, text: 'false' },
-  /* 2 */ { kind: 'assert', file, line: 147, column: 48, text: 'false' },
-  /* 3 */ { kind: 'assert', file, line: 148, column: 48, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 146, column: 52, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 147, column: 49, text: 'false' },
+  /* 2 */ { kind: 'assert', file, line: 148, column: 48, text: 'false' },
+  /* 3 */ { kind: 'assert', file, line: 149, column: 48, text: 'false' },
 ]
 
 const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {

@@ -87,7 +87,7 @@ function reactOfNoEndlessNotifying(name: string): Reaction<NoEndlessNotifyingWor
 
 function onExecute(x: NoEndlessNotifyingWork, { job }: Execute, node: NodeId): void {
   const { state } = x
-  state.notifications = x.wrote(0, job.task === taskNotify ? int(state.notifications + 1, '47:53') : 0)
+  state.notifications = x.wrote(0, job.task === taskNotify ? int(state.notifications + 1, '48:53') : 0)
   x.assert(1, 'makesProgress', state.notifications <= 12)
 }
 
@@ -98,8 +98,8 @@ const settingsOfNoEndlessNotifying: Settings<NoEndlessNotifyingConfig> = {
 }
 
 const sitesOfNoEndlessNotifying: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 47, column: 5, text: 'notifications := if job.task == taskNotify then notifications + 1 else 0', field: 'notifications' },
-  /* 1 */ { kind: 'assert', file, line: 48, column: 27, text: 'notifications <= 12' },
+  /* 0 */ { kind: 'assign', file, line: 48, column: 5, text: 'notifications := if job.task == taskNotify then notifications + 1 else 0', field: 'notifications' },
+  /* 1 */ { kind: 'assert', file, line: 49, column: 27, text: 'notifications <= 12' },
 ]
 
 const rulesOfNoEndlessNotifying: Rules<NoEndlessNotifyingConfig, NoEndlessNotifyingState> = {
@@ -212,13 +212,13 @@ const settingsOfNoSecondStart: Settings<NoSecondStartConfig> = {
 }
 
 const sitesOfNoSecondStart: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 95, column: 5, text: 'leftAlone := cluster.cib.resources == unmanaged(monitored(sized(1))).cib.resources', field: 'leftAlone' },
-  /* 1 */ { kind: 'assign', file, line: 97, column: 29, text: 'leftAlone := false', field: 'leftAlone' },
-  /* 2 */ { kind: 'assign', file, line: 98, column: 26, text: 'startedByHand := leftAlone', field: 'startedByHand' },
-  /* 3 */ { kind: 'assign', file, line: 99, column: 28, text: 'startedByHand := false', field: 'startedByHand' },
-  /* 4 */ { kind: 'if', file, line: 101, column: 8, text: 'job.interval == 0' },
-  /* 5 */ { kind: 'assign', file, line: 101, column: 28, text: 'leftAlone := false', field: 'leftAlone' },
-  /* 6 */ { kind: 'assert', file, line: 102, column: 27, text: 'job.task != taskStart or not startedByHand' },
+  /* 0 */ { kind: 'assign', file, line: 96, column: 5, text: 'leftAlone := cluster.cib.resources == unmanaged(monitored(sized(1))).cib.resources', field: 'leftAlone' },
+  /* 1 */ { kind: 'assign', file, line: 98, column: 29, text: 'leftAlone := false', field: 'leftAlone' },
+  /* 2 */ { kind: 'assign', file, line: 99, column: 26, text: 'startedByHand := leftAlone', field: 'startedByHand' },
+  /* 3 */ { kind: 'assign', file, line: 100, column: 28, text: 'startedByHand := false', field: 'startedByHand' },
+  /* 4 */ { kind: 'if', file, line: 102, column: 8, text: 'job.interval == 0' },
+  /* 5 */ { kind: 'assign', file, line: 102, column: 28, text: 'leftAlone := false', field: 'leftAlone' },
+  /* 6 */ { kind: 'assert', file, line: 103, column: 27, text: 'job.task != taskStart or not startedByHand' },
 ]
 
 const rulesOfNoSecondStart: Rules<NoSecondStartConfig, NoSecondStartState> = {
@@ -322,9 +322,9 @@ const settingsOfFailureFound: Settings<FailureFoundConfig> = {
 }
 
 const sitesOfFailureFound: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 134, column: 32, text: 'cancelled := true', field: 'cancelled' },
-  /* 1 */ { kind: 'where', file, line: 136, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
-  /* 2 */ { kind: 'assign', file, line: 137, column: 7, text: 'ever := true', field: 'ever' },
+  /* 0 */ { kind: 'assign', file, line: 135, column: 32, text: 'cancelled := true', field: 'cancelled' },
+  /* 1 */ { kind: 'where', file, line: 137, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
+  /* 2 */ { kind: 'assign', file, line: 138, column: 7, text: 'ever := true', field: 'ever' },
 ]
 
 const rulesOfFailureFound: Rules<FailureFoundConfig, FailureFoundState> = {
@@ -416,11 +416,11 @@ const settingsOfRecoveredOnce: Settings<RecoveredOnceConfig> = {
 }
 
 const sitesOfRecoveredOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 182, column: 44, text: 'hasFailed := hasFailed or condition == None', field: 'hasFailed' },
-  /* 1 */ { kind: 'when', file, line: 184, column: 10, text: 'job.name == "web"', reason: 'it is another resource' },
-  /* 2 */ { kind: 'assert', file, line: 185, column: 27, text: 'job.task != taskStop or hasFailed' },
-  /* 3 */ { kind: 'if', file, line: 186, column: 8, text: 'job.task == taskStart' },
-  /* 4 */ { kind: 'assign', file, line: 186, column: 32, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 0 */ { kind: 'assign', file, line: 183, column: 44, text: 'hasFailed := hasFailed or condition == None', field: 'hasFailed' },
+  /* 1 */ { kind: 'when', file, line: 185, column: 10, text: 'job.name == "web"', reason: 'it is another resource' },
+  /* 2 */ { kind: 'assert', file, line: 186, column: 27, text: 'job.task != taskStop or hasFailed' },
+  /* 3 */ { kind: 'if', file, line: 187, column: 8, text: 'job.task == taskStart' },
+  /* 4 */ { kind: 'assign', file, line: 187, column: 32, text: 'hasFailed := false', field: 'hasFailed' },
 ]
 
 const rulesOfRecoveredOnce: Rules<RecoveredOnceConfig, RecoveredOnceState> = {

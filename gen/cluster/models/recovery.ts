@@ -34,6 +34,7 @@ import {
   SubmitRequestShape,
 } from '../../cluster/messages.ts'
 import { set, trial, value } from '../../cluster/models/cibs.ts'
+import { type ChangeCib, ChangeCibShape, type CibChange } from '../../cluster/models/editor.ts'
 import { type AgentResult, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { type RecoveryHint, RecoveryHintShape } from '../../cluster/recovery.ts'
 import { $hashes } from '../../hashes.ts'
@@ -83,7 +84,8 @@ const SettlingRequested$ = maker<SettlingRequested>('kind', 'job')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
 const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
-const SetStandby$ = maker<ClusterRequest>('kind', 'node', 'on')
+const InStandby$ = maker<CibChange>('kind', 'node')
+const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
 const AgentResult$ = maker<AgentResult>('status', 'code', 'at', 'reason')
 const AgentExited$ = maker<AgentExited>('kind', 'job', 'ending')
 
@@ -91,7 +93,7 @@ export const threshold: number = 3
 
 export function grouped(): Cluster {
   const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
-  const member = alter(itemAt(cib.resources, 0, '113:31'), { parent: 0 })
+  const member = alter(itemAt(cib.resources, 0, '114:31'), { parent: 0 })
   const tries = alter(value('3', null, null), { score: threshold, number: threshold })
   const resources = List.of<ResourceEntry>(
     alter(member, {
@@ -210,7 +212,7 @@ function onBaseDies(x: GroupAgentsWork): void {
   const { state } = x
   if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
   state.active = x.wrote(9, without(state.active, setOf<string>(['base'])))
-  state.deaths = x.wrote(10, int(state.deaths + 1, '73:15'))
+  state.deaths = x.wrote(10, int(state.deaths + 1, '74:15'))
 }
 
 function onBaseBreaks(x: GroupAgentsWork): void {
@@ -238,7 +240,7 @@ function onForgive(x: GroupAgentsWork): void {
 
 function onStepBack(x: GroupAgentsWork): void {
   const { self } = x
-  x.emit(SubmitRequest$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
+  x.emit(ChangeCib$({ kind: 'ChangeCib', id: 2, change: InStandby$({ kind: 'InStandby', node: self }) }))
 }
 
 function end(x: GroupAgentsWork, job: Job, code: number): void {
@@ -256,18 +258,18 @@ const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
 }
 
 const sitesOfGroupAgents: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 43, column: 8, text: 'job.task == taskStart' },
-  /* 1 */ { kind: 'assign', file, line: 43, column: 32, text: 'expecting := expecting - { job.name }', field: 'expecting' },
-  /* 2 */ { kind: 'assign', file, line: 47, column: 9, text: 'told[job.name] := n', field: 'told' },
-  /* 3 */ { kind: 'assign', file, line: 48, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
-  /* 4 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == taskMonitor' },
-  /* 5 */ { kind: 'if', file, line: 60, column: 8, text: 'not fails' },
-  /* 6 */ { kind: 'assign', file, line: 61, column: 7, text: 'active := if job.task == taskStart then active + { job.name } else active - { job.name }', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 63, column: 8, text: 'job.task == taskStop and job.name in config.settling' },
-  /* 8 */ { kind: 'when', file, line: 71, column: 10, text: '"base" in active', reason: 'it does not run' },
-  /* 9 */ { kind: 'assign', file, line: 72, column: 5, text: 'active := active - { "base" }', field: 'active' },
-  /* 10 */ { kind: 'assign', file, line: 73, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
-  /* 11 */ { kind: 'assign', file, line: 75, column: 19, text: 'broken := true', field: 'broken' },
+  /* 0 */ { kind: 'if', file, line: 44, column: 8, text: 'job.task == taskStart' },
+  /* 1 */ { kind: 'assign', file, line: 44, column: 32, text: 'expecting := expecting - { job.name }', field: 'expecting' },
+  /* 2 */ { kind: 'assign', file, line: 48, column: 9, text: 'told[job.name] := n', field: 'told' },
+  /* 3 */ { kind: 'assign', file, line: 49, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
+  /* 4 */ { kind: 'if', file, line: 52, column: 8, text: 'job.task == taskMonitor' },
+  /* 5 */ { kind: 'if', file, line: 61, column: 8, text: 'not fails' },
+  /* 6 */ { kind: 'assign', file, line: 62, column: 7, text: 'active := if job.task == taskStart then active + { job.name } else active - { job.name }', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 64, column: 8, text: 'job.task == taskStop and job.name in config.settling' },
+  /* 8 */ { kind: 'when', file, line: 72, column: 10, text: '"base" in active', reason: 'it does not run' },
+  /* 9 */ { kind: 'assign', file, line: 73, column: 5, text: 'active := active - { "base" }', field: 'active' },
+  /* 10 */ { kind: 'assign', file, line: 74, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
+  /* 11 */ { kind: 'assign', file, line: 76, column: 19, text: 'broken := true', field: 'broken' },
 ]
 
 const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
@@ -286,7 +288,7 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
 /** Agents that remember the hint of their last stop. */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   hears: RunAgent | BaseDies | BaseBreaks | Forgive | StepBack,
-  emits: AgentExited | SettlingRequested | SubmitRequest,
+  emits: AgentExited | SettlingRequested | SubmitRequest | ChangeCib,
   messages: never,
 }> = {
   kind: 'machine',
@@ -300,7 +302,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   receives: [],
   hears: [RunAgentShape, BaseDiesShape, BaseBreaksShape, ForgiveShape, StepBackShape],
   sends: [],
-  emits: [AgentExitedShape, SettlingRequestedShape, SubmitRequestShape],
+  emits: [AgentExitedShape, SettlingRequestedShape, SubmitRequestShape, ChangeCibShape],
   sites: sitesOfGroupAgents,
   rules: rulesOfGroupAgents,
   configure: (self, given) => configure(settingsOfGroupAgents, self, given),
@@ -373,13 +375,13 @@ const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
 }
 
 const sitesOfAnnouncements: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 89, column: 34, text: 'owed := owed + { node }', field: 'owed' },
-  /* 1 */ { kind: 'assert', file, line: 92, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
-  /* 2 */ { kind: 'assert', file, line: 97, column: 25, text: '(notice != None) == (job.task in { taskStop, taskSettle })' },
-  /* 3 */ { kind: 'assert', file, line: 99, column: 25, text: 'job.task != taskSettle or job.name == "service" and node in owed' },
-  /* 4 */ { kind: 'if', file, line: 100, column: 8, text: 'job.name == "service" and job.task in { taskSettle, taskStart }' },
-  /* 5 */ { kind: 'assign', file, line: 100, column: 74, text: 'owed := owed - { node }', field: 'owed' },
-  /* 6 */ { kind: 'assert', file, line: 104, column: 28, text: 'match msg { OperationResult(job, _) => job.task != taskSettle _ => true }' },
+  /* 0 */ { kind: 'assign', file, line: 90, column: 34, text: 'owed := owed + { node }', field: 'owed' },
+  /* 1 */ { kind: 'assert', file, line: 93, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
+  /* 2 */ { kind: 'assert', file, line: 98, column: 25, text: '(notice != None) == (job.task in { taskStop, taskSettle })' },
+  /* 3 */ { kind: 'assert', file, line: 100, column: 25, text: 'job.task != taskSettle or job.name == "service" and node in owed' },
+  /* 4 */ { kind: 'if', file, line: 101, column: 8, text: 'job.name == "service" and job.task in { taskSettle, taskStart }' },
+  /* 5 */ { kind: 'assign', file, line: 101, column: 74, text: 'owed := owed - { node }', field: 'owed' },
+  /* 6 */ { kind: 'assert', file, line: 105, column: 28, text: 'match msg { OperationResult(job, _) => job.task != taskSettle _ => true }' },
 ]
 
 const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {

@@ -21,13 +21,13 @@ export function groupedOnSatellite(): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '19:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '21:3'), {
           permanent: concat(
-            itemAt(cluster.cib.nodes, 0, '19:37').permanent,
+            itemAt(cluster.cib.nodes, 0, '21:37').permanent,
             set(mapOf<string, Value>([['#satellite', value('true', null, null)]])),
           ),
         }),
-        '19:3',
+        '21:3',
       ),
     }),
   })

@@ -149,18 +149,18 @@ export const seats: SortedMap<NodeId, number> = mapOf<NodeId, number>([[1, 0], [
 
 /** The satellite is `a`, and so the first choice for `web`. */
 export function withSatellite(members: number): Cluster {
-  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '31:46')), true, List.of<number>())
+  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '32:46')), true, List.of<number>())
   cib = alter(cib, {
     nodes: replaceAt(
       cib.nodes,
       0,
-      alter(itemAt(cib.nodes, 0, '32:3'), {
+      alter(itemAt(cib.nodes, 0, '33:3'), {
         permanent: concat(
-          itemAt(cib.nodes, 0, '32:29').permanent,
+          itemAt(cib.nodes, 0, '33:29').permanent,
           set(mapOf<string, Value>([['#satellite', value('true', null, null)]])),
         ),
       }),
-      '32:3',
+      '33:3',
     ),
   })
   return Cluster$({ source: '', cib, hosts: keepPairs(seats, (n, h) => h <= members) })
@@ -245,7 +245,7 @@ function onRegular(x: AdopterWork, { ring }: Regular): void {
 
 function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): void {
   const { self, state } = x
-  state.chosen = x.wrote(3, quorate && self === min(members, '74:35'))
+  state.chosen = x.wrote(3, quorate && self === min(members, '75:35'))
   if (x.asked(4, state.chosen && !state.open)) {
     x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
   }
@@ -302,16 +302,16 @@ const settingsOfAdopter: Settings<AdopterConfig> = {
 }
 
 const sitesOfAdopter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 94, column: 8, text: 'open' },
-  /* 1 */ { kind: 'assign', file, line: 95, column: 5, text: 'open := false', field: 'open' },
-  /* 2 */ { kind: 'assign', file, line: 72, column: 22, text: 'formed := ring', field: 'formed' },
-  /* 3 */ { kind: 'assign', file, line: 74, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
-  /* 4 */ { kind: 'if', file, line: 75, column: 8, text: 'chosen and not open' },
-  /* 5 */ { kind: 'when', file, line: 76, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
-  /* 6 */ { kind: 'assign', file, line: 82, column: 5, text: 'open := chosen', field: 'open' },
-  /* 7 */ { kind: 'if', file, line: 83, column: 8, text: 'chosen' },
-  /* 8 */ { kind: 'if', file, line: 87, column: 8, text: 'chosen' },
-  /* 9 */ { kind: 'if', file, line: 91, column: 8, text: 'peer == outpost' },
+  /* 0 */ { kind: 'if', file, line: 95, column: 8, text: 'open' },
+  /* 1 */ { kind: 'assign', file, line: 96, column: 5, text: 'open := false', field: 'open' },
+  /* 2 */ { kind: 'assign', file, line: 73, column: 22, text: 'formed := ring', field: 'formed' },
+  /* 3 */ { kind: 'assign', file, line: 75, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
+  /* 4 */ { kind: 'if', file, line: 76, column: 8, text: 'chosen and not open' },
+  /* 5 */ { kind: 'when', file, line: 77, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
+  /* 6 */ { kind: 'assign', file, line: 83, column: 5, text: 'open := chosen', field: 'open' },
+  /* 7 */ { kind: 'if', file, line: 84, column: 8, text: 'chosen' },
+  /* 8 */ { kind: 'if', file, line: 88, column: 8, text: 'chosen' },
+  /* 9 */ { kind: 'if', file, line: 92, column: 8, text: 'peer == outpost' },
 ]
 
 const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
@@ -512,18 +512,18 @@ const settingsOfOutpost: Settings<OutpostConfig> = {
 }
 
 const sitesOfOutpost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 135, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 1 */ { kind: 'assign', file, line: 136, column: 5, text: 'parent := None', field: 'parent' },
-  /* 2 */ { kind: 'when', file, line: 145, column: 10, text: 'parent != None', reason: 'it has no connection' },
-  /* 3 */ { kind: 'when', file, line: 158, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 119, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 5 */ { kind: 'when', file, line: 124, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
-  /* 6 */ { kind: 'assign', file, line: 126, column: 5, text: 'latest := ring.seq', field: 'latest' },
-  /* 7 */ { kind: 'where', file, line: 127, column: 35, text: 'former != peer and config.contested' },
-  /* 8 */ { kind: 'assign', file, line: 128, column: 5, text: 'parent := Some(peer)', field: 'parent' },
-  /* 9 */ { kind: 'assign', file, line: 141, column: 5, text: 'isolated := true', field: 'isolated' },
-  /* 10 */ { kind: 'when', file, line: 150, column: 10, text: 'isolated', reason: 'it is in reach' },
-  /* 11 */ { kind: 'assign', file, line: 151, column: 5, text: 'isolated := false', field: 'isolated' },
+  /* 0 */ { kind: 'when', file, line: 136, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 1 */ { kind: 'assign', file, line: 137, column: 5, text: 'parent := None', field: 'parent' },
+  /* 2 */ { kind: 'when', file, line: 146, column: 10, text: 'parent != None', reason: 'it has no connection' },
+  /* 3 */ { kind: 'when', file, line: 159, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 120, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 5 */ { kind: 'when', file, line: 125, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
+  /* 6 */ { kind: 'assign', file, line: 127, column: 5, text: 'latest := ring.seq', field: 'latest' },
+  /* 7 */ { kind: 'where', file, line: 128, column: 35, text: 'former != peer and config.contested' },
+  /* 8 */ { kind: 'assign', file, line: 129, column: 5, text: 'parent := Some(peer)', field: 'parent' },
+  /* 9 */ { kind: 'assign', file, line: 142, column: 5, text: 'isolated := true', field: 'isolated' },
+  /* 10 */ { kind: 'when', file, line: 151, column: 10, text: 'isolated', reason: 'it is in reach' },
+  /* 11 */ { kind: 'assign', file, line: 152, column: 5, text: 'isolated := false', field: 'isolated' },
 ]
 
 const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
@@ -625,7 +625,7 @@ function onActivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
   state.running = x.wrote(5, true)
-  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '183:5'))
+  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '184:5'))
 }
 
 function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
@@ -660,20 +660,20 @@ const settingsOfOnSatellite: Settings<OnSatelliteConfig> = {
 }
 
 const sitesOfOnSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 176, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 1 */ { kind: 'assert', file, line: 177, column: 25, text: 'job.task != taskStart or not running' },
-  /* 2 */ { kind: 'if', file, line: 178, column: 8, text: 'job.task == taskStop' },
-  /* 3 */ { kind: 'assign', file, line: 178, column: 31, text: 'stopped := true', field: 'stopped' },
-  /* 4 */ { kind: 'when', file, line: 181, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 5 */ { kind: 'assign', file, line: 182, column: 5, text: 'running := true', field: 'running' },
-  /* 6 */ { kind: 'assign', file, line: 183, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
-  /* 7 */ { kind: 'if', file, line: 186, column: 8, text: 'node == outpost' },
-  /* 8 */ { kind: 'assign', file, line: 186, column: 26, text: 'running := false', field: 'running' },
-  /* 9 */ { kind: 'if', file, line: 189, column: 8, text: 'machine == outpost' },
-  /* 10 */ { kind: 'assign', file, line: 189, column: 29, text: 'running := false', field: 'running' },
-  /* 11 */ { kind: 'if', file, line: 192, column: 8, text: 'target == outpost' },
-  /* 12 */ { kind: 'assign', file, line: 192, column: 28, text: 'shot := true', field: 'shot' },
-  /* 13 */ { kind: 'assert', file, line: 194, column: 53, text: 'false' },
+  /* 0 */ { kind: 'when', file, line: 177, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 1 */ { kind: 'assert', file, line: 178, column: 25, text: 'job.task != taskStart or not running' },
+  /* 2 */ { kind: 'if', file, line: 179, column: 8, text: 'job.task == taskStop' },
+  /* 3 */ { kind: 'assign', file, line: 179, column: 31, text: 'stopped := true', field: 'stopped' },
+  /* 4 */ { kind: 'when', file, line: 182, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 5 */ { kind: 'assign', file, line: 183, column: 5, text: 'running := true', field: 'running' },
+  /* 6 */ { kind: 'assign', file, line: 184, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
+  /* 7 */ { kind: 'if', file, line: 187, column: 8, text: 'node == outpost' },
+  /* 8 */ { kind: 'assign', file, line: 187, column: 26, text: 'running := false', field: 'running' },
+  /* 9 */ { kind: 'if', file, line: 190, column: 8, text: 'machine == outpost' },
+  /* 10 */ { kind: 'assign', file, line: 190, column: 29, text: 'running := false', field: 'running' },
+  /* 11 */ { kind: 'if', file, line: 193, column: 8, text: 'target == outpost' },
+  /* 12 */ { kind: 'assign', file, line: 193, column: 28, text: 'shot := true', field: 'shot' },
+  /* 13 */ { kind: 'assert', file, line: 195, column: 53, text: 'false' },
 ]
 
 const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { emptySet, has, keysOf, only, put, size, union, without } from '../../../src/core/ops.ts'
+import { emptySet, has, keysOf, only, put, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -342,13 +342,7 @@ function announce(x: SbdAnnouncementsWork): void {
   }
   const heard = mapOf<NodeId, SbdAnnouncement>(
     state.members.items.map(
-      n2 => [
-        n2,
-        SbdAnnouncement$({
-          runs: has(state.running, n2),
-          known: size(valueAt(state.known, n2, '120:56')) === 0 ? null : valueAt(state.known, n2, '120:91'),
-        }),
-      ] as const
+      n2 => [n2, SbdAnnouncement$({ runs: has(state.running, n2), known: valueAt(state.known, n2, '119:65') })] as const
     ),
   )
   state.fenceable = x.wrote(
@@ -356,7 +350,7 @@ function announce(x: SbdAnnouncementsWork): void {
     only(
       keysOf(state.known),
       target => state.members.items.some(
-        n3 => mayCallSbd('off', target, agreedSbdNodes(valueAt(state.known, n3, '126:75'), heard))
+        n3 => mayCallSbd('off', target, agreedSbdNodes(valueAt(state.known, n3, '123:75'), heard))
       ),
     ),
   )
@@ -374,7 +368,7 @@ const settingsOfSbdAnnouncements: Settings<SbdAnnouncementsConfig> = {
 
 const sitesOfSbdAnnouncements: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 118, column: 24, text: 'known[n] := sbdNodesAfter(known[n], { m: m in running for m in members })', field: 'known' },
-  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'fenceable := { target for target in keys(known) where exists n in members: mayCallSbd("off", target, agreedSbdNodes(known[n], heard)) }', field: 'fenceable' },
+  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'fenceable := { target for target in keys(known) where exists n in members: mayCallSbd("off", target, agreedSbdNodes(known[n], heard)) }', field: 'fenceable' },
   /* 2 */ { kind: 'assign', file, line: 109, column: 5, text: 'members := keys(known) - { absent }', field: 'members' },
   /* 3 */ { kind: 'when', file, line: 113, column: 10, text: 'node in members or node not in running or config.careless', reason: 'no majority would hear of the stop' },
   /* 4 */ { kind: 'assign', file, line: 114, column: 5, text: 'running := if node in running then running - { node } else running + { node }', field: 'running' },

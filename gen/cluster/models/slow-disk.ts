@@ -212,7 +212,7 @@ const sites: readonly Site[] = [
   /* 5 */ { kind: 'assign', file, line: 29, column: 5, text: 'newCib := savedCib', field: 'newCib' },
   /* 6 */ { kind: 'assign', file, line: 30, column: 5, text: 'newCommit := savedCommit', field: 'newCommit' },
   /* 7 */ { kind: 'assign', file, line: 34, column: 24, text: 'newCib := Some(stored)', field: 'newCib' },
-  /* 8 */ { kind: 'assign', file, line: 35, column: 32, text: 'newCommit := commit', field: 'newCommit' },
+  /* 8 */ { kind: 'assign', file, line: 35, column: 32, text: 'newCommit := Some(commit)', field: 'newCommit' },
   /* 9 */ { kind: 'assign', file, line: 37, column: 5, text: 'awaited := append(awaited, question)', field: 'awaited' },
   /* 10 */ { kind: 'where', file, line: 39, column: 31, text: 'it.current.lineage[0].epoch == 0' },
   /* 11 */ { kind: 'assign', file, line: 41, column: 29, text: 'checks := append(checks, request)', field: 'checks' },

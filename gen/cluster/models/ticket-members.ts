@@ -133,8 +133,8 @@ const settings: Settings<TicketOperatorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 26, column: 47, text: 'not granted or from == 1' },
-  /* 1 */ { kind: 'assign', file, line: 26, column: 75, text: 'taken := not granted', field: 'taken' },
+  /* 0 */ { kind: 'where', file, line: 27, column: 47, text: 'not granted or from == 1' },
+  /* 1 */ { kind: 'assign', file, line: 27, column: 75, text: 'taken := not granted', field: 'taken' },
 ]
 
 const rules: Rules<TicketOperatorConfig, TicketOperatorState> = {

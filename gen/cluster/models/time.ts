@@ -201,14 +201,14 @@ function reactOfWallClock(name: string): Reaction<WallClockWork> {
 function onStart(x: WallClockWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
-    state.elapsed = x.wrote(1, int(state.elapsed - config.setBack, '46:29'))
+    state.elapsed = x.wrote(1, int(state.elapsed - config.setBack, '47:29'))
   }
   state.started = x.wrote(2, true)
 }
 
 function onElapse(x: WallClockWork): void {
   const { state } = x
-  state.elapsed = x.wrote(3, int(state.elapsed + 10, '49:26'))
+  state.elapsed = x.wrote(3, int(state.elapsed + 10, '50:26'))
 }
 
 function onStepClock(x: WallClockWork): void {
@@ -236,7 +236,7 @@ function onRefreshFirst(x: WallClockWork): void {
 }
 
 function shown({ state }: WallClockReading): number {
-  return int(int(1000 + state.elapsed, '44:21') + (state.isAhead ? 86400 : 0), '44:21')
+  return int(int(1000 + state.elapsed, '45:21') + (state.isAhead ? 86400 : 0), '45:21')
 }
 
 const settingsOfWallClock: Settings<WallClockConfig> = {
@@ -250,11 +250,11 @@ const settingsOfWallClock: Settings<WallClockConfig> = {
 }
 
 const sitesOfWallClock: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 46, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 46, column: 18, text: 'elapsed := elapsed - config.setBack', field: 'elapsed' },
-  /* 2 */ { kind: 'assign', file, line: 47, column: 5, text: 'started := true', field: 'started' },
-  /* 3 */ { kind: 'assign', file, line: 49, column: 15, text: 'elapsed := elapsed + 10', field: 'elapsed' },
-  /* 4 */ { kind: 'assign', file, line: 50, column: 18, text: 'isAhead := not isAhead', field: 'isAhead' },
+  /* 0 */ { kind: 'if', file, line: 47, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 47, column: 18, text: 'elapsed := elapsed - config.setBack', field: 'elapsed' },
+  /* 2 */ { kind: 'assign', file, line: 48, column: 5, text: 'started := true', field: 'started' },
+  /* 3 */ { kind: 'assign', file, line: 50, column: 15, text: 'elapsed := elapsed + 10', field: 'elapsed' },
+  /* 4 */ { kind: 'assign', file, line: 51, column: 18, text: 'isAhead := not isAhead', field: 'isAhead' },
 ]
 
 const rulesOfWallClock: Rules<WallClockConfig, WallClockState> = {
@@ -355,12 +355,12 @@ const settingsOfRuleTimes: Settings<RuleTimesConfig> = {
 }
 
 const sitesOfRuleTimes: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 95, column: 10, text: 'calendarOf(cluster.cib) is Some(calendar)', reason: 'the CIB has no date rules' },
-  /* 1 */ { kind: 'assert', file, line: 96, column: 26, text: 'calendar.time != timeOfCompilation' },
-  /* 2 */ { kind: 'assert', file, line: 97, column: 26, text: 'node not in past or not holdsAt(lifetime, calendar.time)' },
-  /* 3 */ { kind: 'if', file, line: 98, column: 8, text: 'not holdsAt(lifetime, calendar.time)' },
-  /* 4 */ { kind: 'assign', file, line: 98, column: 47, text: 'past := past + { node }', field: 'past' },
-  /* 5 */ { kind: 'assign', file, line: 100, column: 22, text: 'past := past - { node }', field: 'past' },
+  /* 0 */ { kind: 'when', file, line: 96, column: 10, text: 'calendarOf(cluster.cib) is Some(calendar)', reason: 'the CIB has no date rules' },
+  /* 1 */ { kind: 'assert', file, line: 97, column: 26, text: 'calendar.time != timeOfCompilation' },
+  /* 2 */ { kind: 'assert', file, line: 98, column: 26, text: 'node not in past or not holdsAt(lifetime, calendar.time)' },
+  /* 3 */ { kind: 'if', file, line: 99, column: 8, text: 'not holdsAt(lifetime, calendar.time)' },
+  /* 4 */ { kind: 'assign', file, line: 99, column: 47, text: 'past := past + { node }', field: 'past' },
+  /* 5 */ { kind: 'assign', file, line: 101, column: 22, text: 'past := past - { node }', field: 'past' },
 ]
 
 const rulesOfRuleTimes: Rules<RuleTimesConfig, RuleTimesState> = {
@@ -433,7 +433,7 @@ function reactOfRepeatedFailures(name: string): Reaction<RepeatedFailuresWork> {
 
 function onClock(x: RepeatedFailuresWork, node: NodeId): void {
   const { state } = x
-  state.allowed = x.wrote(0, int(state.allowed + 2, '259:33'))
+  state.allowed = x.wrote(0, int(state.allowed + 2, '275:33'))
 }
 
 function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: NodeId): void {
@@ -443,7 +443,7 @@ function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: Node
     const { job, ending } = msg
     if (!x.asked(2, failed(job, ending))) return x.refuse(2) // it reports no failure
     x.assert(3, 'actsOnFailure', state.allowed > 0)
-    state.allowed = x.wrote(4, int(state.allowed - 1, '263:16'))
+    state.allowed = x.wrote(4, int(state.allowed - 1, '279:16'))
   } else {}
 }
 
@@ -459,12 +459,12 @@ const settingsOfRepeatedFailures: Settings<RepeatedFailuresConfig> = {
 }
 
 const sitesOfRepeatedFailures: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 259, column: 22, text: 'allowed := allowed + 2', field: 'allowed' },
-  /* 1 */ { kind: 'when', file, line: 261, column: 10, text: 'msg is OperationResult(job, ending) and failed(job, ending)', reason: 'it reports no failure' },
-  /* 2 */ { kind: 'when', file, line: 261, column: 50, text: 'failed(job, ending)', reason: 'it reports no failure' },
-  /* 3 */ { kind: 'assert', file, line: 262, column: 27, text: 'allowed > 0' },
-  /* 4 */ { kind: 'assign', file, line: 263, column: 5, text: 'allowed := allowed - 1', field: 'allowed' },
-  /* 5 */ { kind: 'assert', file, line: 265, column: 47, text: 'node != 1 or allowed > 0' },
+  /* 0 */ { kind: 'assign', file, line: 275, column: 22, text: 'allowed := allowed + 2', field: 'allowed' },
+  /* 1 */ { kind: 'when', file, line: 277, column: 10, text: 'msg is OperationResult(job, ending) and failed(job, ending)', reason: 'it reports no failure' },
+  /* 2 */ { kind: 'when', file, line: 277, column: 50, text: 'failed(job, ending)', reason: 'it reports no failure' },
+  /* 3 */ { kind: 'assert', file, line: 278, column: 27, text: 'allowed > 0' },
+  /* 4 */ { kind: 'assign', file, line: 279, column: 5, text: 'allowed := allowed - 1', field: 'allowed' },
+  /* 5 */ { kind: 'assert', file, line: 281, column: 47, text: 'node != 1 or allowed > 0' },
 ]
 
 const rulesOfRepeatedFailures: Rules<RepeatedFailuresConfig, RepeatedFailuresState> = {

@@ -49,7 +49,7 @@ export function withReplica(given2: Cluster): Cluster {
 export function withOpposite(given2: Cluster, name2: string): Cluster {
   let cib: Cib = ticketed(given2, 'stop').cib
   const replica = Ticket$({ ticket: 'shop', resource: size(cib.resources), role: unknown_, loss: '' })
-  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '23:42'), { name: name2 })) })
+  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '24:42'), { name: name2 })) })
   cib = alter(cib, { constraints: append(cib.constraints, Unowned$({ kind: 'Unowned', _1: replica })) })
   return alter(given2, { cib })
 }
@@ -135,11 +135,11 @@ const settings: Settings<TwoAgentsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 45, column: 8, text: 'job.task == taskStop' },
-  /* 1 */ { kind: 'assign', file, line: 45, column: 31, text: 'services := services - { job.name }', field: 'services' },
-  /* 2 */ { kind: 'if', file, line: 40, column: 8, text: 'job.task == taskStart' },
-  /* 3 */ { kind: 'assign', file, line: 40, column: 32, text: 'services := services + { job.name }', field: 'services' },
-  /* 4 */ { kind: 'if', file, line: 41, column: 8, text: 'job.interval == 0' },
+  /* 0 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == taskStop' },
+  /* 1 */ { kind: 'assign', file, line: 46, column: 31, text: 'services := services - { job.name }', field: 'services' },
+  /* 2 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == taskStart' },
+  /* 3 */ { kind: 'assign', file, line: 41, column: 32, text: 'services := services + { job.name }', field: 'services' },
+  /* 4 */ { kind: 'if', file, line: 42, column: 8, text: 'job.interval == 0' },
 ]
 
 const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {

@@ -59,6 +59,7 @@ import {
   TakeEffectShape,
   isTruthful,
 } from '../../cluster/models/contracts/agents.ts'
+import { type ChangeCib, ChangeCibShape, type CibChange } from '../../cluster/models/editor.ts'
 import { type AgentResult, type Instance, type Job, JobShape, failed } from '../../cluster/outcomes.ts'
 import {
   type Activated,
@@ -234,10 +235,11 @@ const Condition$ = maker<Condition>('role', 'hasFailed', 'definition')
 const Instance$ = maker<Instance>('name', 'number')
 const ConditionChanged$ = maker<ConditionChanged>('kind', 'machine', 'instance', 'condition')
 const Deactivated$ = maker<Deactivated>('kind', 'role')
-const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
-const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
-const SetStandby$ = maker<ClusterRequest>('kind', 'node', 'on')
+const Whole$ = maker<CibChange>('kind', 'cluster', 'changed')
+const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
+const InStandby$ = maker<CibChange>('kind', 'node')
 const RequestShutdown$ = maker<ClusterRequest>('kind')
+const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
 const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
@@ -350,10 +352,10 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 67, column: 32, text: 'latestCommit := commit', field: 'latestCommit' },
-  /* 1 */ { kind: 'assign', file, line: 69, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 73, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 68, column: 32, text: 'latestCommit := Some(commit)', field: 'latestCommit' },
+  /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 2 */ { kind: 'assign', file, line: 71, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 74, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -718,7 +720,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(8, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '255:22'))
+      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '256:22'))
       if (x.asked(10, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -731,7 +733,7 @@ function finish(x: TrialsWork): void {
       ending: AgentResult$({
         status: statusDone,
         code,
-        at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '269:13'),
+        at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '270:13'),
         reason: '',
       }),
     }))
@@ -805,66 +807,66 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 185, column: 8, text: 'job.task in { taskStart, taskStop }' },
-  /* 1 */ { kind: 'assign', file, line: 186, column: 7, text: 'address := job.task == taskStart', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 201, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 243, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 244, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'assign', file, line: 245, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
-  /* 6 */ { kind: 'if', file, line: 248, column: 8, text: 'failing' },
-  /* 7 */ { kind: 'assign', file, line: 249, column: 7, text: 'fails := false', field: 'fails' },
-  /* 8 */ { kind: 'if', file, line: 254, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 9 */ { kind: 'assign', file, line: 255, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 10 */ { kind: 'if', file, line: 256, column: 10, text: 'unconfirmed == 0' },
-  /* 11 */ { kind: 'where', file, line: 275, column: 15, text: 't == taskStart' },
-  /* 12 */ { kind: 'where', file, line: 276, column: 15, text: 't == taskPromote' },
-  /* 13 */ { kind: 'where', file, line: 277, column: 15, text: 't == taskDemote' },
-  /* 14 */ { kind: 'where', file, line: 278, column: 15, text: 't == taskStop' },
-  /* 15 */ { kind: 'assign', file, line: 281, column: 5, text: 'active := task != taskStop', field: 'active' },
-  /* 16 */ { kind: 'assign', file, line: 282, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
-  /* 17 */ { kind: 'when', file, line: 142, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 18 */ { kind: 'assign', file, line: 143, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 19 */ { kind: 'assign', file, line: 144, column: 5, text: 'active := false', field: 'active' },
-  /* 20 */ { kind: 'assign', file, line: 145, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 21 */ { kind: 'assign', file, line: 146, column: 5, text: 'address := false', field: 'address' },
-  /* 22 */ { kind: 'assign', file, line: 147, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 23 */ { kind: 'assign', file, line: 148, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 24 */ { kind: 'when', file, line: 149, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 25 */ { kind: 'if', file, line: 154, column: 8, text: 'active' },
-  /* 26 */ { kind: 'assign', file, line: 156, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 27 */ { kind: 'if', file, line: 158, column: 8, text: 'job.name == "address"' },
-  /* 28 */ { kind: 'if', file, line: 162, column: 8, text: 'job.name != "web" and job.task != taskStart' },
-  /* 29 */ { kind: 'when', file, line: 165, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 30 */ { kind: 'if', file, line: 168, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
-  /* 31 */ { kind: 'if', file, line: 170, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
-  /* 32 */ { kind: 'assign', file, line: 176, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 33 */ { kind: 'if', file, line: 177, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
-  /* 34 */ { kind: 'assign', file, line: 177, column: 53, text: 'definition := planned', field: 'definition' },
-  /* 35 */ { kind: 'if', file, line: 178, column: 8, text: 'job.task != taskMonitor' },
-  /* 36 */ { kind: 'assign', file, line: 179, column: 7, text: 'died := false', field: 'died' },
-  /* 37 */ { kind: 'assign', file, line: 180, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 38 */ { kind: 'assign', file, line: 206, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 39 */ { kind: 'assign', file, line: 207, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 40 */ { kind: 'assign', file, line: 210, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 41 */ { kind: 'assign', file, line: 211, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 42 */ { kind: 'when', file, line: 223, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 43 */ { kind: 'assign', file, line: 224, column: 5, text: 'fails := true', field: 'fails' },
-  /* 44 */ { kind: 'when', file, line: 228, column: 10, text: 'doing is Some(job) and job.task != taskMonitor', reason: 'no action is in flight' },
-  /* 45 */ { kind: 'when', file, line: 228, column: 33, text: 'job.task != taskMonitor', reason: 'no action is in flight' },
-  /* 46 */ { kind: 'when', file, line: 232, column: 10, text: 'doing is Some(job) and not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
-  /* 47 */ { kind: 'when', file, line: 232, column: 33, text: 'not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
-  /* 48 */ { kind: 'when', file, line: 234, column: 10, text: 'isTruthful(job, ending, isActive, if acted then job.task == taskPromote else promoted)', reason: 'the contract forbids it' },
-  /* 49 */ { kind: 'assign', file, line: 236, column: 5, text: 'doing := None', field: 'doing' },
-  /* 50 */ { kind: 'if', file, line: 238, column: 8, text: 'acted' },
-  /* 51 */ { kind: 'if', file, line: 239, column: 8, text: 'failed(job, ending)' },
-  /* 52 */ { kind: 'assign', file, line: 285, column: 13, text: 'fails := true', field: 'fails' },
-  /* 53 */ { kind: 'when', file, line: 287, column: 10, text: 'active', reason: 'it does not run' },
-  /* 54 */ { kind: 'assign', file, line: 289, column: 5, text: 'died := true', field: 'died' },
-  /* 55 */ { kind: 'assign', file, line: 290, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 56 */ { kind: 'when', file, line: 294, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 57 */ { kind: 'assign', file, line: 295, column: 5, text: 'died := false', field: 'died' },
-  /* 58 */ { kind: 'assign', file, line: 296, column: 5, text: 'active := true', field: 'active' },
-  /* 59 */ { kind: 'assign', file, line: 297, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 186, column: 8, text: 'job.task in { taskStart, taskStop }' },
+  /* 1 */ { kind: 'assign', file, line: 187, column: 7, text: 'address := job.task == taskStart', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 202, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 244, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 245, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'assign', file, line: 246, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
+  /* 6 */ { kind: 'if', file, line: 249, column: 8, text: 'failing' },
+  /* 7 */ { kind: 'assign', file, line: 250, column: 7, text: 'fails := false', field: 'fails' },
+  /* 8 */ { kind: 'if', file, line: 255, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 9 */ { kind: 'assign', file, line: 256, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 10 */ { kind: 'if', file, line: 257, column: 10, text: 'unconfirmed == 0' },
+  /* 11 */ { kind: 'where', file, line: 276, column: 15, text: 't == taskStart' },
+  /* 12 */ { kind: 'where', file, line: 277, column: 15, text: 't == taskPromote' },
+  /* 13 */ { kind: 'where', file, line: 278, column: 15, text: 't == taskDemote' },
+  /* 14 */ { kind: 'where', file, line: 279, column: 15, text: 't == taskStop' },
+  /* 15 */ { kind: 'assign', file, line: 282, column: 5, text: 'active := task != taskStop', field: 'active' },
+  /* 16 */ { kind: 'assign', file, line: 283, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
+  /* 17 */ { kind: 'when', file, line: 143, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 18 */ { kind: 'assign', file, line: 144, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 19 */ { kind: 'assign', file, line: 145, column: 5, text: 'active := false', field: 'active' },
+  /* 20 */ { kind: 'assign', file, line: 146, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 21 */ { kind: 'assign', file, line: 147, column: 5, text: 'address := false', field: 'address' },
+  /* 22 */ { kind: 'assign', file, line: 148, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 23 */ { kind: 'assign', file, line: 149, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 24 */ { kind: 'when', file, line: 150, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 25 */ { kind: 'if', file, line: 155, column: 8, text: 'active' },
+  /* 26 */ { kind: 'assign', file, line: 157, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 27 */ { kind: 'if', file, line: 159, column: 8, text: 'job.name == "address"' },
+  /* 28 */ { kind: 'if', file, line: 163, column: 8, text: 'job.name != "web" and job.task != taskStart' },
+  /* 29 */ { kind: 'when', file, line: 166, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 30 */ { kind: 'if', file, line: 169, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
+  /* 31 */ { kind: 'if', file, line: 171, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
+  /* 32 */ { kind: 'assign', file, line: 177, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 33 */ { kind: 'if', file, line: 178, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
+  /* 34 */ { kind: 'assign', file, line: 178, column: 53, text: 'definition := planned', field: 'definition' },
+  /* 35 */ { kind: 'if', file, line: 179, column: 8, text: 'job.task != taskMonitor' },
+  /* 36 */ { kind: 'assign', file, line: 180, column: 7, text: 'died := false', field: 'died' },
+  /* 37 */ { kind: 'assign', file, line: 181, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 38 */ { kind: 'assign', file, line: 207, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 39 */ { kind: 'assign', file, line: 208, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 40 */ { kind: 'assign', file, line: 211, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 41 */ { kind: 'assign', file, line: 212, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 42 */ { kind: 'when', file, line: 224, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 43 */ { kind: 'assign', file, line: 225, column: 5, text: 'fails := true', field: 'fails' },
+  /* 44 */ { kind: 'when', file, line: 229, column: 10, text: 'doing is Some(job) and job.task != taskMonitor', reason: 'no action is in flight' },
+  /* 45 */ { kind: 'when', file, line: 229, column: 33, text: 'job.task != taskMonitor', reason: 'no action is in flight' },
+  /* 46 */ { kind: 'when', file, line: 233, column: 10, text: 'doing is Some(job) and not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
+  /* 47 */ { kind: 'when', file, line: 233, column: 33, text: 'not (acted and job.task == taskMonitor)', reason: 'no such call is in flight' },
+  /* 48 */ { kind: 'when', file, line: 235, column: 10, text: 'isTruthful(job, ending, isActive, if acted then job.task == taskPromote else promoted)', reason: 'the contract forbids it' },
+  /* 49 */ { kind: 'assign', file, line: 237, column: 5, text: 'doing := None', field: 'doing' },
+  /* 50 */ { kind: 'if', file, line: 239, column: 8, text: 'acted' },
+  /* 51 */ { kind: 'if', file, line: 240, column: 8, text: 'failed(job, ending)' },
+  /* 52 */ { kind: 'assign', file, line: 286, column: 13, text: 'fails := true', field: 'fails' },
+  /* 53 */ { kind: 'when', file, line: 288, column: 10, text: 'active', reason: 'it does not run' },
+  /* 54 */ { kind: 'assign', file, line: 290, column: 5, text: 'died := true', field: 'died' },
+  /* 55 */ { kind: 'assign', file, line: 291, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 56 */ { kind: 'when', file, line: 295, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 57 */ { kind: 'assign', file, line: 296, column: 5, text: 'died := false', field: 'died' },
+  /* 58 */ { kind: 'assign', file, line: 297, column: 5, text: 'active := true', field: 'active' },
+  /* 59 */ { kind: 'assign', file, line: 298, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -997,26 +999,26 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   if (wish === 'Replace') {
     replace(x, alter(config.base, { source: self === 1 ? 'first' : 'second' }))
   } else if (wish === 'Redefine') {
-    x.emit(SubmitRequest$({
-      kind: 'Ask',
+    x.emit(ChangeCib$({
+      kind: 'ChangeCib',
       id,
-      order: Configure$({ kind: 'Configure', cluster: relabelled(x), changed: setOf<string>(['web']) }),
+      change: Whole$({ kind: 'Whole', cluster: relabelled(x), changed: setOf<string>(['web']) }),
     }))
   } else if (wish === 'RedefineInMaintenance') {
-    x.emit(SubmitRequest$({
-      kind: 'Ask',
+    x.emit(ChangeCib$({
+      kind: 'ChangeCib',
       id,
-      order: Configure$({
-        kind: 'Configure',
+      change: Whole$({
+        kind: 'Whole',
         cluster: withOption(relabelled(x), 'maintenance-mode', true),
         changed: setOf<string>(['web']),
       }),
     }))
   } else if (wish === 'Restore') {
-    x.emit(SubmitRequest$({
-      kind: 'Ask',
+    x.emit(ChangeCib$({
+      kind: 'ChangeCib',
       id,
-      order: Configure$({ kind: 'Configure', cluster: config.base, changed: setOf<string>(['web']) }),
+      change: Whole$({ kind: 'Whole', cluster: config.base, changed: setOf<string>(['web']) }),
     }))
   } else if (wish === 'Unmanage') {
     replace(x, unmanaged(config.base))
@@ -1027,7 +1029,7 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   } else if (wish === 'Resume') {
     replace(x, config.base)
   } else if (wish === 'Standby') {
-    x.emit(SubmitRequest$({ kind: 'Ask', id, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
+    x.emit(ChangeCib$({ kind: 'ChangeCib', id, change: InStandby$({ kind: 'InStandby', node: self }) }))
   } else if (wish === 'Shutdown') {
     x.emit(SubmitRequest$({ kind: 'Ask', id, order: RequestShutdown$({ kind: 'Retire' }) }))
   } else if (wish === 'Cleanup') {
@@ -1074,23 +1076,23 @@ function onRequestAnswered(x: ConsoleWork, { id, done: done2 }: RequestAnswered)
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<OperatorRequest>([itemAt(state.wishes, int(id - 1, '351:66'), '351:59')])),
+      union(state.acknowledged, setOf<OperatorRequest>([itemAt(state.wishes, int(id - 1, '352:66'), '352:59')])),
     )
   }
 }
 
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
-  x.emit(SubmitRequest$({
-    kind: 'Ask',
+  x.emit(ChangeCib$({
+    kind: 'ChangeCib',
     id: size(state.wishes),
-    order: Configure$({ kind: 'Configure', cluster: given2, changed: emptySet<string>() }),
+    change: Whole$({ kind: 'Whole', cluster: given2, changed: emptySet<string>() }),
   }))
 }
 
 /** Each change of parameters has its own label. */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '346:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '347:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -1104,9 +1106,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 322, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 351, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 351, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 323, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 352, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 352, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1122,7 +1124,7 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 /** Submits the operator's requests, and records which of them were acknowledged. */
 export const Console: Machine<ConsoleConfig, ConsoleState, {
   hears: Command | RequestAnswered,
-  emits: SubmitRequest,
+  emits: ChangeCib | SubmitRequest,
   messages: never,
 }> = {
   kind: 'machine',
@@ -1136,7 +1138,7 @@ export const Console: Machine<ConsoleConfig, ConsoleState, {
   receives: [],
   hears: [CommandShape, RequestAnsweredShape],
   sends: [],
-  emits: [SubmitRequestShape],
+  emits: [ChangeCibShape, SubmitRequestShape],
   sites: sitesOfConsole,
   rules: rulesOfConsole,
   configure: (self, given) => configure(settingsOfConsole, self, given),
@@ -1206,9 +1208,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 363, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 365, column: 49, text: 'job.task != taskStart or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 366, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 364, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 366, column: 49, text: 'job.task != taskStart or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 367, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {

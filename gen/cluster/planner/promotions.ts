@@ -33,7 +33,6 @@ import {
   startsAfterFailure,
   startsBesidePromoted,
 } from '../../cluster/steps.ts'
-import { correctedPlansProtocol, gateProtocol } from '../../cluster/versions.ts'
 import type { Cib, NodeEntry } from '../../policy/cib.ts'
 import { taskDemote, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { type SchedulerState, promoted, topOf } from '../../policy/state.ts'
@@ -57,7 +56,7 @@ const ReplanAfterPause$ = maker<Replan>('kind', 'seconds', 'reason')
 export const promotionPauses: List<number> = List.of<number>(0, 0, 1, 2, 4, 8, 16, 32, 60)
 
 export function pauseAfter(failures: number): number {
-  return itemAt(promotionPauses, Math.min(failures, size(promotionPauses) - 1), '27:37')
+  return itemAt(promotionPauses, Math.min(failures, size(promotionPauses) - 1), '26:37')
 }
 
 export function pauseOn(node: NodeEntry, name2: string): number {
@@ -65,7 +64,7 @@ export function pauseOn(node: NodeEntry, name2: string): number {
 }
 
 export function failuresOn(node: NodeEntry, name2: string): number {
-  return sum(node.failures.items.filter(f => f.name === name2 && f.task === taskPromote).map(f => f.count), '30:3')
+  return sum(node.failures.items.filter(f => f.name === name2 && f.task === taskPromote).map(f => f.count), '29:3')
 }
 
 /** The fail count of the promotions of the instance that an action starts. */
@@ -74,10 +73,10 @@ export function failedPromotions(command: StepCommand, cib: Cib): number {
     const { host: h, job } = command
     if (job.task === taskStart) {
       return sum(
-        itemAt(cib.nodes, h, '35:27').failures.items.filter(f => isOf(f, alter(job, { task: taskPromote }))).map(
+        itemAt(cib.nodes, h, '34:27').failures.items.filter(f => isOf(f, alter(job, { task: taskPromote }))).map(
           f => f.count
         ),
-        '35:5',
+        '34:5',
       )
     }
   }
@@ -96,9 +95,9 @@ export function withPromotionsPaused(
 ): Cib {
   let cib2: Cib = cib
   for (const e of (size(paused) === 0 ? List.of<number>() : indices(cib2.resources)).items) {
-    const name2 = itemAt(cib2.resources, e, '42:16').name
+    const name2 = itemAt(cib2.resources, e, '41:16').name
     for (const h of keepKeys(hosts, get(paused, name2) ?? emptySet<NodeId>()).values) {
-      if (isPausing(itemAt(cib2.nodes, h, '44:20'), name2)) {
+      if (isPausing(itemAt(cib2.nodes, h, '43:20'), name2)) {
         cib2 = addBan(cib2, outermost(cib2, e), promoted, h, 'pause-after-failed-promotions')
       }
     }
@@ -126,12 +125,12 @@ export function probesFullyPromoted(step: Step, work: SchedulerState): boolean {
  * Whether a step recovers an instance, or starts one after a failed promotion, and its clone will have too few promoted instances.
  */
 export function leavesRoleVacant(step: Step, work: SchedulerState): boolean {
-  const r = itemAt(work.actions, step.action, '61:11').resource ?? 0
-  const instance = itemAt(work.resources, r, '62:18')
+  const r = itemAt(work.actions, step.action, '60:11').resource ?? 0
+  const instance = itemAt(work.resources, r, '61:18')
   return (instance.failed ||
     size(instance.active) === 0 && work.cib.nodes.items.some(node => failuresOn(node, instance.name) > 0)) &&
     instance.place !== null &&
-    itemAt(work.resources, topOf(work, r), '66:11').promotable &&
+    itemAt(work.resources, topOf(work, r), '65:11').promotable &&
     !isFullyPromoted(work, instance.name)
 }
 
@@ -141,23 +140,22 @@ export function promotionRetry(
   cluster: Cluster,
   work: SchedulerState,
   paused: SortedMap<string, SortedSet<NodeId>>,
-  protocol: number,
 ): List<Replan> {
   const cib = cluster.cib
   let pauses: SortedSet<number> = setOf<number>(
     steps.values.filter(
       s => (mayEnablePromotion(s.deed, cib) || startsAfterFailure(s.deed, cib) && isOfPromotable(s.deed, work)) &&
         !startsBesidePromoted(s.deed, work) &&
-        !(protocol >= correctedPlansProtocol && probesFullyPromoted(s, work))
+        !probesFullyPromoted(s, work)
     ).map(s => pauseAfter(failedPromotions(s.deed, cib))),
   )
-  for (const s2 of (protocol >= gateProtocol ? steps : emptyMap<number, Step>()).values) {
+  for (const s2 of steps.values) {
     const it = s2.deed
     matched: {
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (among<string>(job.task, taskDemote, taskStop, taskStart) && leavesRoleVacant(s2, work)) {
-          pauses = union(pauses, setOf<number>([pauseOn(itemAt(cib.nodes, h, '91:36'), job.name)]))
+          pauses = union(pauses, setOf<number>([pauseOn(itemAt(cib.nodes, h, '89:36'), job.name)]))
           break matched
         }
       }
@@ -172,7 +170,7 @@ export function promotionRetry(
         pauses,
         without(
           setOf<number>(
-            keepKeys(cluster.hosts, nodes).values.map(h2 => pauseOn(itemAt(cib.nodes, h2, '96:37'), name2)),
+            keepKeys(cluster.hosts, nodes).values.map(h2 => pauseOn(itemAt(cib.nodes, h2, '94:37'), name2)),
           ),
           setOf<number>([0]),
         ),
@@ -195,5 +193,5 @@ export function promotionRetry(
       ReplanAfterPause$({ kind: 'ReplanAfterPause', seconds: pause, reason: 'a promotion keeps failing' }),
     )
   }
-  return unmatched('99:10')
+  return unmatched('97:10')
 }

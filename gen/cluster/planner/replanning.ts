@@ -17,7 +17,6 @@ import {
   withoutHistory,
 } from '../../cluster/outcomes.ts'
 import { type Step, type StepCommand, taskOf } from '../../cluster/steps.ts'
-import { gateProtocol, repeatedProbeProtocol } from '../../cluster/versions.ts'
 import type { OpHistoryEntry } from '../../policy/cib.ts'
 import { taskDemote, taskMigrateFrom, taskNotify } from '../../policy/ocf.ts'
 
@@ -94,7 +93,6 @@ export function replansAtResult(
   planned: boolean,
   history: NodeHistory,
   left: SortedMap<number, Step>,
-  protocol: number,
 ): List<Replan> {
   if (job.task === taskNotify) {
     return List.of<Replan>()
@@ -107,12 +105,9 @@ export function replansAtResult(
     return replans
   }
   if (job.task === taskDemote && !left.values.some(s => stopsOn(s, job, host))) {
-    const reason: string = 'a demotion has replaced a reload'
     return append(
       replans,
-      protocol >= gateProtocol
-        ? ReplanAfterActions$({ kind: 'ReplanAfterActions', reason })
-        : ReplanAtOnce$({ kind: 'ReplanAtOnce', reason }),
+      ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a demotion has replaced a reload' }),
     )
   }
   return job.task === taskMigrateFrom
@@ -124,8 +119,8 @@ export function replansAtResult(
  * For a result that has dropped the history (see `provesNothing`). The gate takes the resource for unprobed on that node, and would
  * refuse the starts of this plan.
  */
-export function replansAtDroppedHistory(job: Job, history: NodeHistory, protocol: number): List<Replan> {
-  return protocol >= repeatedProbeProtocol && isProbe(job) && size(outcomesOf(history, job)) === 0
+export function replansAtDroppedHistory(job: Job, history: NodeHistory): List<Replan> {
+  return isProbe(job) && size(outcomesOf(history, job)) === 0
     ? List.of<Replan>(ReplanAtOnce$({ kind: 'ReplanAtOnce', reason: 'a probe with old parameters has proved nothing' }))
     : List.of<Replan>()
 }

@@ -24,7 +24,7 @@ import { type CommitState, CommitStateShape, type Revision, RevisionShape, older
 /** From the store at startup, and to it. */
 export type CommitStateLoaded = Rec & { readonly kind: 'CommitStateLoaded'; readonly commit: CommitState }
 
-export type SaveCommitState = Rec & { readonly kind: 'SaveCommitState'; readonly commit: CommitState | null }
+export type SaveCommitState = Rec & { readonly kind: 'SaveCommitState'; readonly commit: CommitState }
 
 /** An applied request whose confirmation waits until `revision` is committed. */
 export type Uncommitted = Rec & { readonly request: RequestKey; readonly revision: Revision }
@@ -40,7 +40,7 @@ export const SaveCommitStateShape: RecordShape = {
   kind: 'record',
   name: 'SaveCommitState',
   tag: true,
-  fields: [{ name: 'commit', shape: { kind: 'option', of: CommitStateShape } }],
+  fields: [{ name: 'commit', shape: CommitStateShape }],
 }
 
 export const UncommittedShape: RecordShape = {

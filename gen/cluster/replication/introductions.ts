@@ -12,8 +12,8 @@ import { type Home, HomeShape } from '../../cluster/provenance.ts'
 /**
  * The members' introductions on a new ring, which apply the rules of `cluster/identity` and `cluster/provenance`.
  *
- * Each member multicasts an `Introduction` before its `RevisionOffer`, so no further round is needed. Earlier releases cannot decode
- * it, and drop it. With the last offer, all members decide alike who must leave, whose revisions count, and which name each id has.
+ * Each member multicasts an `Introduction` before its `RevisionOffer`, so no further round is needed. With the last offer, all
+ * members decide alike who must leave, whose revisions count, and which name each id has.
  * The controller gets the corrected CIB at once, also without quorum. The correction becomes a revision when the ring has quorum.
  */
 
@@ -139,5 +139,5 @@ export const NodesCorrectedShape: RecordShape = {
 }
 
 export function namesIn(cluster: Cluster): SortedMap<NodeId, string> {
-  return mapValues(cluster.hosts, h => itemAt(cluster.cib.nodes, h, '40:54').name)
+  return mapValues(cluster.hosts, h => itemAt(cluster.cib.nodes, h, '39:54').name)
 }

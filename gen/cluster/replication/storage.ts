@@ -5,7 +5,6 @@ import { emptySet, first, has, keepKeys, keysOf, last, size, sortBy, without } f
 import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet } from '../../../src/core/value.ts'
-import type { ClusterRequest } from '../../cluster/messages.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
 import type { Tally } from '../../votequorum/messages.ts'
 
@@ -44,15 +43,6 @@ export type StoredChecked = Rec & {
   readonly kind: 'StoredChecked'
   readonly request: RequestKey
   readonly stored: boolean
-}
-
-/** In older protocols: asks the runtime whether it could store a configuration that is larger by `bytes`. */
-export type CheckSpace = Rec & { readonly kind: 'CheckSpace'; readonly request: RequestKey; readonly bytes: number }
-
-export type SpaceChecked = Rec & {
-  readonly kind: 'SpaceChecked'
-  readonly request: RequestKey
-  readonly enough: boolean
 }
 
 /**
@@ -102,20 +92,6 @@ export const StoredCheckedShape: RecordShape = {
   fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'stored', shape: { kind: 'bool' } }],
 }
 
-export const CheckSpaceShape: RecordShape = {
-  kind: 'record',
-  name: 'CheckSpace',
-  tag: true,
-  fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'bytes', shape: { kind: 'int' } }],
-}
-
-export const SpaceCheckedShape: RecordShape = {
-  kind: 'record',
-  name: 'SpaceChecked',
-  tag: true,
-  fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'enough', shape: { kind: 'bool' } }],
-}
-
 export const NoSpaceShape: RecordShape = {
   kind: 'record',
   name: 'NoSpace',
@@ -127,15 +103,8 @@ export const NoSpaceShape: RecordShape = {
   ],
 }
 
-/** An edit of at most this many bytes fits into an unused reserve. */
-export const largestUncheckedEdit: number = 16384
-
-export function changesConfiguration(order: ClusterRequest): boolean {
-  return order.kind === 'Revise' || order.kind === 'Configure' || order.kind === 'SetStandby'
-}
-
 export function votesIn(tally: Tally, some: SortedSet<NodeId>): number {
-  return sum(keepKeys(tally.votes, some).values, '38:50')
+  return sum(keepKeys(tally.votes, some).values, '29:50')
 }
 
 /** The member that auto_tie_breaker would prefer if the ring split in halves. */
@@ -150,8 +119,8 @@ export function favouredIn(tally: Tally): NodeId | null {
 
 /** Whether these members would have quorum without the others. */
 export function isQuorumOf(tally: Tally, some: SortedSet<NodeId>): boolean {
-  const left = int(tally.total - votesIn(tally, without(keysOf(tally.votes), some)), '50:14')
+  const left = int(tally.total - votesIn(tally, without(keysOf(tally.votes), some)), '41:14')
   return size(some) !== 0 &&
     (left >= Math.min(tally.quorum, tally.total) ||
-      int(2 * left, '55:14') === tally.expected && some.items.some(n => n === favouredIn(tally)))
+      int(2 * left, '46:14') === tally.expected && some.items.some(n => n === favouredIn(tally)))
 }

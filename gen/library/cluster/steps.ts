@@ -1,7 +1,6 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../cluster/steps.ts'
-export { withoutDoubtfulStarts } from '../../cluster/released.ts'
 export { agentActionOf as called } from '../../cluster/steps.ts'
 export { withHostsRemapped as carriedOver } from '../../cluster/steps.ts'
 export { runScheduler as decided } from '../../cluster/steps.ts'

@@ -261,9 +261,7 @@ export function notifyClone(
 ): SchedulerState {
   const all = primitivesOf(given2, clone)
   const anyInstanceActs = all.items.some(r => willPerform(given2, r, task))
-  let work: SchedulerState = anyInstanceActs && !given2.options.formerPlans
-    ? given2
-    : copyTriggerFlags(given2, clone, task, task, 'pre')
+  let work: SchedulerState = anyInstanceActs ? given2 : copyTriggerFlags(given2, clone, task, task, 'pre')
   work = copyTriggerFlags(work, clone, end, end, 'post')
   if (anyInstanceActs) {
     for (const key of List.of<ActionKey>(
@@ -275,7 +273,7 @@ export function notifyClone(
       const a = findAction(work, clone, key)
       if (a !== null) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '165:52'), { optional: false }), '165:52'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '163:52'), { optional: false }), '163:52'),
         })
       } else {}
     }
@@ -294,13 +292,13 @@ export function notifyClone(
  */
 export function notifyInstance(work: SchedulerState, clone: number, r: number, task: Task, end: Task): SchedulerState {
   let work2: SchedulerState = work
-  const resource = itemAt(work2.resources, r, '178:18')
+  const resource = itemAt(work2.resources, r, '176:18')
   if (resource.role !== stopped && (task === 'Stop' || task === 'Demote')) {
     const stop = latestAction(work2, r, 'Stop', null)
-    const stopIsImplied: boolean = stop !== null ? itemAt(work2.actions, stop, '182:18').pseudo : false
-    const stays: boolean = stop !== null ? itemAt(work2.actions, stop, '186:18').optional : true
+    const stopIsImplied: boolean = stop !== null ? itemAt(work2.actions, stop, '180:18').pseudo : false
+    const stays: boolean = stop !== null ? itemAt(work2.actions, stop, '184:18').optional : true
     for (const h of resource.active.items) {
-      if (!(stopIsImplied && (itemAt(work2.hosts, h, '190:34').unclean || itemAt(work2.hosts, h, '190:59').renewed))) {
+      if (!(stopIsImplied && (itemAt(work2.hosts, h, '188:34').unclean || itemAt(work2.hosts, h, '188:59').renewed))) {
         work2 = addNotifyAction(work2, clone, r, h, task, notifyKey(task, 'pre'), notifyKey(task, 'confirmed-pre'))
         if (task === 'Demote' || stays) {
           work2 = addNotifyAction(work2, clone, r, h, task, notifyKey(end, 'post'), notifyKey(end, 'confirmed-post'))
@@ -319,11 +317,11 @@ export function notifyInstance(work: SchedulerState, clone: number, r: number, t
  * Whether `r` is to start on a remote or guest node whose connection cannot start, so that it cannot be notified.
  */
 export function blockedByConnection(work: SchedulerState, r: number, h: number): boolean {
-  const c = itemAt(work.hosts, h, '206:76').connection
+  const c = itemAt(work.hosts, h, '204:76').connection
   if (c !== null) {
     if (latestAction(work, r, 'Start', null) !== null) {
       const a = latestAction(work, c, 'Start', null)
-      if (a !== null) return !itemAt(work.actions, a, '208:20').runnable
+      if (a !== null) return !itemAt(work.actions, a, '206:20').runnable
       return false
     }
   }
@@ -345,7 +343,7 @@ export function notifyStartOrPromote(
 ): SchedulerState {
   const alreadyStarted: boolean = given(
     latestAction(given2, r, 'Start', null),
-    it => it !== null ? itemAt(given2.actions, it, '217:16').optional : true,
+    it => it !== null ? itemAt(given2.actions, it, '215:16').optional : true,
   )
   if (blockedByConnection(given2, r, h)) {
     return given2
@@ -372,26 +370,26 @@ export function addNotifyAction(
   let work2: SchedulerState = work
   const a = findAction(work2, clone, triggerKey) ?? -1
   const b = findAction(work2, clone, confirmKey) ?? -1
-  if (a < 0 || b < 0 || !itemAt(work2.hosts, h, '241:28').online) {
+  if (a < 0 || b < 0 || !itemAt(work2.hosts, h, '239:28').online) {
     return work2
   }
-  if (itemAt(work2.actions, a, '242:6').runnable) {
+  if (itemAt(work2.actions, a, '240:6').runnable) {
     const made = ensureAction(
       work2,
       r,
       alter(triggerKey, { about: task }),
       h,
-      itemAt(work2.actions, a, '243:93').optional,
+      itemAt(work2.actions, a, '241:93').optional,
     )
     work2 = relate(relate(made.work, a, made.action, Bond$After), made.action, b, Bond$After)
-    if (itemAt(work2.actions, made.action, '245:8').occasion === null) {
+    if (itemAt(work2.actions, made.action, '243:8').occasion === null) {
       const key = made.action
       work2 = alter(work2, {
         actions: replaceAt(
           work2.actions,
           key,
-          alter(itemAt(work2.actions, key, '246:7'), { occasion: triggerKey.about }),
-          '246:7',
+          alter(itemAt(work2.actions, key, '244:7'), { occasion: triggerKey.about }),
+          '244:7',
         ),
       })
     }
@@ -401,8 +399,8 @@ export function addNotifyAction(
         actions: replaceAt(
           work2.actions,
           key2,
-          alter(itemAt(work2.actions, key2, '248:41'), { priority: infinity }),
-          '248:41',
+          alter(itemAt(work2.actions, key2, '246:41'), { priority: infinity }),
+          '246:41',
         ),
       })
     }
@@ -410,8 +408,8 @@ export function addNotifyAction(
   if (triggerKey.moment !== 'post') {
     return work2
   }
-  for (const m of itemAt(work2.acts, r, '251:12').items) {
-    if (itemAt(work2.actions, m, '252:8').key.interval > 0 && itemAt(work2.actions, m, '252:45').task !== 'Cancel') {
+  for (const m of itemAt(work2.acts, r, '249:12').items) {
+    if (itemAt(work2.actions, m, '250:8').key.interval > 0 && itemAt(work2.actions, m, '250:45').task !== 'Cancel') {
       work2 = relate(work2, b, m, Bond$After)
     }
   }

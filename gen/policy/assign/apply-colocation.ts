@@ -400,9 +400,9 @@ export function scoreOnAssignedNode(work: SchedulerState, i: number): number {
     r = itemAt(itemAt(work.resources, r, '243:57').members, 0, '243:57')
   }
   const h = itemAt(work.resources, r, '244:16').place
-  if (h !== null) return itemAt(work.resources, r, '246:10').managed || work.options.formerPlans
-    ? itemAt(itemAt(work.resources, r, '246:69').scores, h, '246:69') ?? 0
-    : itemAt(work.hosts, h, '247:12').score
+  if (h !== null) return itemAt(work.resources, r, '245:19').managed
+    ? itemAt(itemAt(work.resources, r, '245:50').scores, h, '245:50') ?? 0
+    : itemAt(work.hosts, h, '245:88').score
   return 0
 }
 
@@ -426,10 +426,10 @@ export function applyRoleToPriority(
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '259:3'), {
-        priority: other === null ? delta : plus(itemAt(work.resources, r, '259:71').priority, delta),
+      alter(itemAt(work.resources, r, '257:3'), {
+        priority: other === null ? delta : plus(itemAt(work.resources, r, '257:71').priority, delta),
       }),
-      '259:3',
+      '257:3',
     ),
   })
   return ColocationResult$({ work, delta })
@@ -451,7 +451,7 @@ export function partnerInstance(
       return first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => sameAttribute(itemAt(work.hosts, h, '276:29'), itemAt(work.hosts, p, '276:44'), attribute) &&
+            h => sameAttribute(itemAt(work.hosts, h, '274:29'), itemAt(work.hosts, p, '274:44'), attribute) &&
               instanceAt(work, clone, h, role, false) !== null
           ).map(h => instanceAt(work, clone, h, role, false) ?? r),
         ),

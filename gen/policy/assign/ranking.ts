@@ -52,9 +52,7 @@ export function didFail(work: SchedulerState, r: number): boolean {
 
 /** An unmanaged group lists its node once for each member. */
 export function activeCount(work: SchedulerState, i: number): number {
-  return work.options.formerPlans
-    ? size(itemAt(work.resources, i, '23:41').active)
-    : size(toSet(itemAt(work.resources, i, '23:83').active))
+  return size(toSet(itemAt(work.resources, i, '22:64').active))
 }
 
 /**
@@ -68,7 +66,7 @@ export function sortedInstances(work: SchedulerState, instances: List<number>): 
       i => [
         Math.max(1, activeCount(work, i)),
         activeNodeOf(work, i) !== null && allowedCurrentNode(work, i) === null ? 1 : 0,
-        negate(itemAt(work.resources, i, '35:14').priority),
+        negate(itemAt(work.resources, i, '34:14').priority),
         instanceSortKey(work, i),
       ],
     ),
@@ -84,10 +82,10 @@ export function instanceSortKey(work: SchedulerState, i: number): List<number> {
   if (h === null) return List.of<number>(1)
   return List.of<number>(
     0,
-    available(itemAt(work.hosts, h, '45:20')) ? 0 : 1,
+    available(itemAt(work.hosts, h, '44:20')) ? 0 : 1,
     didFail(work, i) ? 1 : 0,
     negate(colocationScoreOn(work, i, h)),
-    itemAt(work.resources, i, '48:7').number ?? 0,
+    itemAt(work.resources, i, '47:7').number ?? 0,
   )
 }
 
@@ -97,7 +95,7 @@ export function instanceSortKey(work: SchedulerState, i: number): List<number> {
  * node in maintenance.
  */
 export function colocationScoreOn(work: SchedulerState, r: number, h: number): number {
-  const own: number = work.options.formerPlans ? 0 : ownScoreOf(work, h)
+  const own = ownScoreOf(work, h)
   if (size(thisWithColocations(work, r)) === 0 && size(withThisColocations(work, r)) === 0) {
     return own
   }
@@ -105,18 +103,18 @@ export function colocationScoreOn(work: SchedulerState, r: number, h: number): n
     indices(work.hosts).items.map(other => other === h ? own : null),
   )
   for (const i of thisWithColocations(work, r).items) {
-    const c = itemAt(work.colocations, i, '60:13')
+    const c = itemAt(work.colocations, i, '59:13')
     const mode = PropagationMode$({ upwards: false, active: false, gentle: false })
     scores = propagatedScores(work, c.primary, scores, c, weightOf(c.score), mode, emptySet<number>())
   }
   for (const i2 of withThisColocations(work, r).items) {
-    const c2 = itemAt(work.colocations, i2, '65:13')
+    const c2 = itemAt(work.colocations, i2, '64:13')
     if (influences(work, c2, r)) {
       const mode2 = PropagationMode$({ upwards: false, active: false, gentle: true })
       scores = propagatedScores(work, c2.dependent, scores, c2, weightOf(c2.score), mode2, emptySet<number>())
     }
   }
-  return itemAt(scores, h, '71:10') ?? 0
+  return itemAt(scores, h, '70:10') ?? 0
 }
 
 /** Sorts the top-level resources by priority, then by `resourceSortKey`. */
@@ -125,7 +123,7 @@ export function sortedResources(given2: SchedulerState): List<number> {
   return new List<number>(
     sortBy(
       given2.top.items,
-      r => [negate(itemAt(given2.resources, r, '77:36').priority), resourceSortKey(given2, r, nodes)],
+      r => [negate(itemAt(given2.resources, r, '76:36').priority), resourceSortKey(given2, r, nodes)],
     ),
   )
 }
@@ -135,12 +133,12 @@ export function sortedResources(given2: SchedulerState): List<number> {
  * having -INFINITY on its current node. The scores include those of the resource's primaries.
  */
 export function resourceSortKey(work: SchedulerState, r: number, nodes: List<number>): List<number> {
-  const representative: number = itemAt(work.resources, r, '84:27').sort === 'Group'
-    ? last(itemAt(work.resources, r, '84:72').members) ?? r
+  const representative: number = itemAt(work.resources, r, '83:27').sort === 'Group'
+    ? last(itemAt(work.resources, r, '83:72').members) ?? r
     : r
-  let scores: List<number | null> = itemAt(work.resources, representative, '85:16').scores
+  let scores: List<number | null> = itemAt(work.resources, representative, '84:16').scores
   for (const i of (anyNodeAllowed(work, scores) ? thisWithColocations(work, representative) : noIndices).items) {
-    const c = itemAt(work.colocations, i, '87:13')
+    const c = itemAt(work.colocations, i, '86:13')
     scores = propagatedScores(
       work,
       c.primary,
@@ -153,10 +151,10 @@ export function resourceSortKey(work: SchedulerState, r: number, nodes: List<num
   }
   const here: number = given(
     activeNodeOf(work, r),
-    it => it !== null ? negate(itemAt(scores, it, '99:18') ?? negate(infinity)) : infinity,
+    it => it !== null ? negate(itemAt(scores, it, '98:18') ?? negate(infinity)) : infinity,
   )
   return concat(
     List.of<number>(here),
-    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '102:22') ?? negate(infinity)))),
+    new List<number>(nodes.items.map(h => negate(itemAt(scores, h, '101:22') ?? negate(infinity)))),
   )
 }

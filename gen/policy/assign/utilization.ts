@@ -97,11 +97,7 @@ export function banInsufficientCapacity(given2: SchedulerState, r: number): Capa
     work,
     host: first(
       concat(
-        new List<number>(
-          roomiest.items.filter(
-            h5 => includes(itemAt(given2.resources, r, '35:49').active, h5) && !given2.options.formerPlans
-          ),
-        ),
+        new List<number>(roomiest.items.filter(h5 => includes(itemAt(given2.resources, r, '33:81').active, h5))),
         roomiest,
       ),
     ),
@@ -126,42 +122,42 @@ export function colocatedResources(
       }
       let all: SortedSet<number> = union(seen, setOf<number>([r]))
       if (runsOnOneNode(work, r)) {
-        for (const m of itemAt(work.resources, r, '47:14').members.items) {
+        for (const m of itemAt(work.resources, r, '44:14').members.items) {
           all = colocatedResources(work, m, origin, all)
         }
         return all
       }
       for (const i of thisWithColocations(work, r).items) {
-        const c = itemAt(work.colocations, i, '51:13')
+        const c = itemAt(work.colocations, i, '48:13')
         if (c.primary !== origin && isBinding(work, c)) {
           all = colocatedResources(work, c.primary, origin, all)
         }
       }
       for (const i2 of withThisColocations(work, r).items) {
-        const c2 = itemAt(work.colocations, i2, '57:13')
-        const anyInstance = itemAt(work.resources, r, '59:23').sort === 'Clone' &&
-          itemAt(work.resources, c2.dependent, '59:62').sort !== 'Clone'
+        const c2 = itemAt(work.colocations, i2, '54:13')
+        const anyInstance = itemAt(work.resources, r, '56:23').sort === 'Clone' &&
+          itemAt(work.resources, c2.dependent, '56:62').sort !== 'Clone'
         if (c2.dependent !== origin && !anyInstance && isBinding(work, c2)) {
           all = colocatedResources(work, c2.dependent, origin, all)
         }
       }
       return all
     },
-    '43:1',
+    '40:1',
   )
 }
 
 /** Whether `r` is a group whose members run on one node. */
 export function runsOnOneNode(work: SchedulerState, r: number): boolean {
-  return itemAt(work.resources, r, '69:3').sort === 'Group' &&
-    (colocated(work, r) || itemAt(work.resources, r, '69:65').parent !== null)
+  return itemAt(work.resources, r, '66:3').sort === 'Group' &&
+    (colocated(work, r) || itemAt(work.resources, r, '66:65').parent !== null)
 }
 
 /** Whether a colocation is mandatory and applies to the next roles of both resources. */
 export function isBinding(work: SchedulerState, c: ResolvedColocation): boolean {
   return c.score >= infinity &&
-    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '74:59').next) &&
-    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '75:55').next)
+    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '71:59').next) &&
+    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '72:55').next)
 }
 
 /** The total utilization of those resources that are not yet assigned. */
@@ -185,7 +181,7 @@ export function addUtilization(
 ): SortedMap<string, number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '87:18')
+      const resource = itemAt(work.resources, r, '84:18')
       if (resource.assigned) {
         return before2
       }
@@ -193,7 +189,7 @@ export function addUtilization(
       const it = resource.sort
       if (it === 'Primitive') {
         for (const [attribute, amount] of pairs(resource.uses)) {
-          sum2 = put(sum2, attribute, int((get(sum2, attribute) ?? 0) + amount, '93:27'))
+          sum2 = put(sum2, attribute, int((get(sum2, attribute) ?? 0) + amount, '90:27'))
         }
       } else if (it === 'Group') {
         for (const m of (runsOnOneNode(work, r) ? resource.members : take(resource.members, 1)).items) {
@@ -210,7 +206,7 @@ export function addUtilization(
       } else {
         const linkedGroups = new List<number>(
           resource.members.items.filter(
-            i => itemAt(work.resources, i, '107:73').members.items.some(m2 => has(all, m2))
+            i => itemAt(work.resources, i, '104:73').members.items.some(m2 => has(all, m2))
           ),
         )
         for (const i2 of linkedGroups.items) {
@@ -226,7 +222,7 @@ export function addUtilization(
       }
       return sum2
     },
-    '86:1',
+    '83:1',
   )
 }
 

@@ -97,18 +97,13 @@ export function groupFlags(given2: SchedulerState, a: number, r: number, node: n
       const action = itemAt(work.actions, b, '54:22')
       if (!action.optional) {
         flags = alter(flags, { optional: false })
-        if (work.options.formerPlans) {
-          work = alter(work, {
-            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '57:41'), { optional: false }), '57:41'),
-          })
-        }
         work = makeRequired(work, a, a)
       }
       if (own !== task && flags.runnable && !action.runnable) {
         flags = alter(flags, { runnable: false })
-        if (itemAt(work.actions, a, '62:14').runnable) {
+        if (itemAt(work.actions, a, '61:14').runnable) {
           work = alter(work, {
-            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '62:41'), { runnable: false }), '62:41'),
+            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '61:41'), { runnable: false }), '61:41'),
           })
         }
       }
@@ -125,11 +120,11 @@ export function groupFlags(given2: SchedulerState, a: number, r: number, node: n
  * The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
  */
 export function performingInstances(work: SchedulerState, a: number, bundle: number): List<number> {
-  const task = taskCompletedBy(itemAt(work.actions, a, '75:30').task)
+  const task = taskCompletedBy(itemAt(work.actions, a, '74:30').task)
   const clone = cloneIn(work, bundle)
   if (clone !== null) {
     if (task !== 'Start' && task !== 'Stop') {
-      return itemAt(work.resources, clone, '77:57').members
+      return itemAt(work.resources, clone, '76:57').members
     }
   }
   {
@@ -142,12 +137,12 @@ export function cloneFlags(given2: SchedulerState, a: number, members: List<numb
   return nested(
     () => {
       let work: SchedulerState = given2
-      const action = itemAt(work.actions, a, '85:16')
-      const task = ownTask(work, itemAt(members, 0, '86:28'), action.key.about ?? action.task)
+      const action = itemAt(work.actions, a, '84:16')
+      const task = ownTask(work, itemAt(members, 0, '85:28'), action.key.about ?? action.task)
       let anyRunnable: boolean = false as boolean
       let optional: boolean = true as boolean
       for (const i of members.items) {
-        const at2: number | null = (size(itemAt(work.resources, i, '90:17').members) === 0
+        const at2: number | null = (size(itemAt(work.resources, i, '89:17').members) === 0
           ? node
           : null) as number | null
         const b = latestAction(work, i, task, at2)
@@ -156,31 +151,31 @@ export function cloneFlags(given2: SchedulerState, a: number, members: List<numb
           work = effective.work
           if (!effective.flags.optional) {
             optional = false as boolean
-            if (itemAt(work.actions, a, '96:12').optional) {
+            if (itemAt(work.actions, a, '95:12').optional) {
               work = alter(work, {
                 actions: replaceAt(
                   work.actions,
                   a,
-                  alter(itemAt(work.actions, a, '96:39'), { optional: false }),
-                  '96:39',
+                  alter(itemAt(work.actions, a, '95:39'), { optional: false }),
+                  '95:39',
                 ),
               })
             }
           }
           anyRunnable = anyRunnable || effective.flags.runnable
-          if (anyRunnable && !optional && itemAt(work.resources, i, '100:43').sort === 'Primitive') {
+          if (anyRunnable && !optional && itemAt(work.resources, i, '99:43').sort === 'Primitive') {
             return FlagsResult$({ work, flags: ActionFlags$({ optional: false, runnable: true, migratable: false }) })
           }
         } else {}
       }
-      if (!anyRunnable && node === null && itemAt(work.actions, a, '105:43').runnable) {
+      if (!anyRunnable && node === null && itemAt(work.actions, a, '104:43').runnable) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '106:5'), { runnable: false }), '106:5'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '105:5'), { runnable: false }), '105:5'),
         })
       }
       return FlagsResult$({ work, flags: ActionFlags$({ optional, runnable: anyRunnable, migratable: false }) })
     },
-    '83:1',
+    '82:1',
   )
 }
 
@@ -190,11 +185,11 @@ export function cloneFlags(given2: SchedulerState, a: number, members: List<numb
 export function flagsForOrdering(work: SchedulerState, a: number, node: number | null): FlagsResult {
   const all = effectiveFlags(work, a, null)
   const clone: boolean = given(
-    itemAt(work.actions, a, '114:21').resource,
+    itemAt(work.actions, a, '113:21').resource,
     it =>
       it !== null
-        ? itemAt(work.resources, it, '115:16').sort === 'Clone' ||
-            itemAt(work.resources, it, '115:54').sort === 'Bundle'
+        ? itemAt(work.resources, it, '114:16').sort === 'Clone' ||
+            itemAt(work.resources, it, '114:54').sort === 'Bundle'
         : false,
   )
   if (node === null || !clone) {

@@ -11,7 +11,6 @@ import {
   type OrderingFlag,
   type SchedulerState,
   type Task,
-  noIndices,
   promoted,
   roleOf,
   started,
@@ -364,7 +363,7 @@ export function stopUnpairedInstance(given2: SchedulerState, i: number, next: nu
   const before2 = itemAt(given2.resources, i, '236:16').place
   let work: SchedulerState = assignTo(given2, i, null, true, true)
   if (before2 !== null) {
-    const starts = work.options.formerPlans ? noIndices : findActions(work, i, taskKey('Start'), null)
+    const starts = findActions(work, i, taskKey('Start'), null)
     work = alter(work, {
       moved: concat(
         concat(concat(work.moved, starts), findActions(work, i, taskKey('Stop'), null)),

@@ -34,7 +34,6 @@ const Options$ = maker<Options>(
   'cancelRemoved',
   'placement',
   'pending',
-  'formerPlans',
 )
 
 export function optionsOf(cib: Cib): Options {
@@ -62,7 +61,6 @@ export function optionsOf(cib: Cib): Options {
     cancelRemoved: boolValue(given2, 'cancel-removed-actions', boolValue(given2, 'stop-orphan-actions', true)),
     placement: placementOf(textValue(given2, 'placement-strategy', 'default')),
     pending: div(durationValue(given2, 'node-pending-timeout', 0), 1000, '32:21'),
-    formerPlans: boolValue(given2, '#former-plans', false),
   })
 }
 

@@ -945,9 +945,6 @@ const settings: Settings<RegistryMembersConfig> = {
     idleInterval: () => 60000,
     storesInCluster: () => false,
     waitsForAll: () => false,
-    callsRoll: () => false,
-  },
-  deployed: {
     callsRoll: () => true,
   },
   requires: [],
@@ -1109,7 +1106,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
   emits: [CheckLeaseShape, ContactsChangedShape, MembersForcedShape, ElectorateChangedShape],
   sites,
   rules,
-  configure: (self, given, deployed) => configure(settings, self, given, deployed),
+  configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
   quick: quickStep(rules, copy),

@@ -91,7 +91,7 @@ function onCibWrite(x: TicketRequestsWork, { wish, validFor, call: theirs }: Cib
   const next = ticketOrder('shop', wish !== 'Stop', wish === 'Standby', validFor)
   state.call = x.wrote(0, theirs)
   state.order = x.wrote(1, next)
-  state.requests = x.wrote(2, int(state.requests + 1, '30:17'))
+  state.requests = x.wrote(2, int(state.requests + 1, '31:17'))
   if (x.asked(3, entryAfter(next) === false)) {
     state.vacant = x.wrote(4, false)
   }
@@ -121,15 +121,15 @@ const settings: Settings<TicketRequestsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 28, column: 5, text: 'call := theirs', field: 'call' },
-  /* 1 */ { kind: 'assign', file, line: 29, column: 5, text: 'order := Some(next)', field: 'order' },
-  /* 2 */ { kind: 'assign', file, line: 30, column: 5, text: 'requests := requests + 1', field: 'requests' },
-  /* 3 */ { kind: 'if', file, line: 31, column: 8, text: 'entryAfter(next) == Some(false)' },
-  /* 4 */ { kind: 'assign', file, line: 31, column: 42, text: 'vacant := false', field: 'vacant' },
-  /* 5 */ { kind: 'assign', file, line: 34, column: 22, text: 'vacant := true', field: 'vacant' },
-  /* 6 */ { kind: 'when', file, line: 36, column: 10, text: 'order is Some(it) and done and id == requests', reason: 'the member times out' },
-  /* 7 */ { kind: 'when', file, line: 36, column: 32, text: 'done and id == requests', reason: 'the member times out' },
-  /* 8 */ { kind: 'assign', file, line: 38, column: 5, text: 'order := None', field: 'order' },
+  /* 0 */ { kind: 'assign', file, line: 29, column: 5, text: 'call := theirs', field: 'call' },
+  /* 1 */ { kind: 'assign', file, line: 30, column: 5, text: 'order := Some(next)', field: 'order' },
+  /* 2 */ { kind: 'assign', file, line: 31, column: 5, text: 'requests := requests + 1', field: 'requests' },
+  /* 3 */ { kind: 'if', file, line: 32, column: 8, text: 'entryAfter(next) == Some(false)' },
+  /* 4 */ { kind: 'assign', file, line: 32, column: 42, text: 'vacant := false', field: 'vacant' },
+  /* 5 */ { kind: 'assign', file, line: 35, column: 22, text: 'vacant := true', field: 'vacant' },
+  /* 6 */ { kind: 'when', file, line: 37, column: 10, text: 'order is Some(it) and done and id == requests', reason: 'the member times out' },
+  /* 7 */ { kind: 'when', file, line: 37, column: 32, text: 'done and id == requests', reason: 'the member times out' },
+  /* 8 */ { kind: 'assign', file, line: 39, column: 5, text: 'order := None', field: 'order' },
 ]
 
 const rules: Rules<TicketRequestsConfig, TicketRequestsState> = {

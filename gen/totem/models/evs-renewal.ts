@@ -68,7 +68,7 @@ function react(name: string): Reaction<FlooderWork> {
 }
 
 function onFlood(x: FlooderWork): void {
-  for (const _ of range(1, 30, '38:14').items) {
+  for (const _ of range(1, 30, '41:14').items) {
     x.emit(Say$({ kind: 'Say' }))
   }
 }

@@ -421,7 +421,7 @@ const settingsOfTogether: Settings<TogetherConfig> = {
 }
 
 const sitesOfTogether: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 176, column: 23, text: 'once := true', field: 'once' },
+  /* 0 */ { kind: 'assign', file, line: 177, column: 23, text: 'once := true', field: 'once' },
 ]
 
 const rulesOfTogether: Rules<TogetherConfig, TogetherState> = {

@@ -43,7 +43,7 @@ part of Controller {
   routine recordMembers() {
     when quorate or quorumPolicyOf(replica.cluster.cib) == "ignore" else "a newcomer can start nothing on this ring"
     seen := seen + { n: ring.seq for n in members }
-    when config.awaitsSaves and not members subset companions else "no newcomer has to be saved"
+    when not members subset companions else "no newcomer has to be saved"
     companions := members
     unsavedSighting := Some(ring.seq)
     emit AwaitSave(owner: "Controller", number: ring.seq)
@@ -106,13 +106,13 @@ part of Controller {
 
   on StateMayBeOutdated { mayBeOutdated := true }
   fn stateAge(): StateAge =
-    if not config.awaitsSaves or quorumPolicyOf(replica.cluster.cib) == "ignore" then AsSaved
+    if quorumPolicyOf(replica.cluster.cib) == "ignore" then AsSaved
     else if standing != Unrecognised then SinceQuorum
     else if mayBeOutdated and not hadQuorum then MayBeOutdated
     else AsSaved
   /// Runs after each event.
   routine reviewStanding() {
-    when config.awaitsSaves and standing != Recognised else "it cannot change"
+    when standing != Recognised else "it cannot change"
     let absent = replica.cluster.hosts & (ringNodesOf(replica.cluster) - members)
     standing :=
       if not quorum() then Unrecognised

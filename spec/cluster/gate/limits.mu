@@ -17,7 +17,6 @@ use cluster/ticket-loss: dependencies
 ///   that is found and stopped through its `container`.
 /// - `isCountedOnline`: `most` applies at least to the nodes that are online. `requires` does not lift that.
 /// - `recoverable`: the highest role that `no-quorum-policy` lets a partition without quorum recover.
-/// - `ignoredFailures`, `fencesAfterStop`: the tasks with `on-fail=ignore`, and whether a failed stop is fenced. Only `inferredRoleAt` reads them.
 /// - `locations`, `tickets`, `unowned`, `opposites`: the constraints on the resource and on its parents.
 type Limits = {
   numbers: set<int?>,
@@ -25,11 +24,9 @@ type Limits = {
   isCounted: bool,
   isCountedOnline: bool,
   fencing: bool,
-  fencesAfterStop: bool,
   needsQuorum: bool,
   recoverable: int,
   probes: bool,
-  ignoredFailures: set<text>,
   locations: list<Location>,
   tickets: list<Ticket>,
   unowned: list<Ticket>,
@@ -59,15 +56,9 @@ fn limitsOf(cib: Cib, name: text): Limits {
     isCountedOnline: isCountedOnline,
     isCounted: isCountedOnline and not (fencing and requires in { "quorum", "nothing" }),
     fencing: fencing,
-    fencesAfterStop: fencing and onFailValues(cib, entry, taskStop) subset { "", "fence" },
     needsQuorum: requires != "nothing" and quorumPolicyOf(cib) != "ignore",
     recoverable: recoverableRole(cib),
     probes: boolValue(merged(cib.settings, emptyContext), "enable-startup-probes", true),
-    ignoredFailures: {
-      task
-      for task in [taskMonitor, taskDemote, taskStop]
-      where onFailValues(cib, entry, task) meets { "ignore", "nothing" }
-    },
     locations: locationsOn(cib, family),
     tickets: [t for t in dependencies(cib) where t.resource in family],
     unowned: [t for t in unownedIn(cib) where t.resource in family],

@@ -13,7 +13,7 @@ use votequorum/messages: QuorumChanged, Tally, VotesCounted
 use cluster/properties: PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/disruptions: ContactLost
 use cluster/controller: ReadyToExit
-use cluster/messages: reportIn, ControllerMessage, Announce, Announced
+use cluster/messages: ControllerMessage, Announce, Announced
 use cluster/stacks: read
 use cluster/fence-levels: Device, Level, Topology
 use cluster/fencer: QueryTopology, TopologyResult, CallFenceAgent, FenceAgentResult
@@ -70,7 +70,7 @@ fn isRound(msg: ControllerMessage): bool =
   msg is RevisionOffer(_, _, _, _)
     or msg is CommitOffer(_, _)
     or msg is RevisionStored(_, _)
-    or reportIn(msg) != None
+    or msg is StatusReport(_, _, _)
     or msg is Applied(_, _)
     or msg is RequestStored(_, _, _)
     or msg is OverdueSatellites(_, _, _)

@@ -14,6 +14,7 @@ use cluster/models/abstract-ring: DaemonExited, Gone, RoomPort, Rooms
 use cluster/models/cibs: bare, promotable, redefined, sized
 use cluster/models/migration: migrating
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, labelIn
+use cluster/models/editor: Editor, PromptDisk
 
 /// The label of the parameters selects an instance. A call without any acts on the default one, which belongs to someone else.
 machine Instances {
@@ -44,15 +45,16 @@ machine Instances {
   }
 }
 
-stack Parameterised = RoomPort, FragileDisk, Replicator, FenceScheduler, Fencer, Controller, Executor, Instances,
-  Console
+stack Parameterised = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, FenceScheduler, Fencer, Controller,
+  Executor, Instances, Console
 
 /// A promoted instance is deleted. The CIB then has no parameters for its demotion.
 model PromotedDeleted {
   nodes members: 1 of Parameterised {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: promotable(redefined(sized(1), "test"), false) },
-    Console { base: bare(1) }
+    Controller { initial: promotable(redefined(sized(1), "test"), false), comparesPlans: false },
+    Console { base: bare(1) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -76,7 +78,8 @@ fn migratingDevice(inout given: Cluster) {
 model DeviceMoves {
   nodes members: 2 of Parameterised {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: migratingDevice(sized(2)) }
+    Controller { initial: migratingDevice(sized(2)), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

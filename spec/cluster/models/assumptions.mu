@@ -17,6 +17,7 @@ use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/configuration-changes: PairChanges
 use cluster/models/life-cycle: Prepare, RebuiltCluster, ReloadFile, exported
 use cluster/models/world: Command, Console, FragileDisk, LoseDisk, OperatorRequest, Trials, web
+use cluster/models/editor: Editor, PromptDisk
 
 signal StartByHand
 signal ConfirmBlindly(node: Node)
@@ -33,15 +34,16 @@ machine CarelessOperator {
   }
 }
 
-stack Mishandled = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
-  Console, CarelessOperator
+stack Mishandled = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console, CarelessOperator
 
 /// The resource runs on node 1 of a pair. That node is put in standby, or its daemon is killed.
 model AssumptionsMet of ClusterGuarantees {
   nodes members: 2 of Mishandled {
     RoomPort { room: 3, quorum: 1, all: 2, lagging: true },
-    Controller { initial: sized(2) },
-    Console { base: sized(2) }
+    Controller { initial: sized(2), comparesPlans: false },
+    Console { base: sized(2) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

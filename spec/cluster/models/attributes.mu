@@ -16,6 +16,7 @@ use cluster/replication: Replicator
 use cluster/models/cibs: bare, frozen, promotable, promotionTicketed, sized
 use cluster/models/world: FragileDisk, Trials
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill, LoseToken, Part, Mend, working
+use cluster/models/editor: PromptDisk
 
 signal SetScore(node: Node)
 signal SetPing(private: bool)
@@ -63,14 +64,15 @@ machine AttributeCalls {
   }
 }
 
-stack Attributed = RoomPort, FragileDisk, Replicator, Attributes, FenceScheduler, Fencer, Controller, Executor, Trials,
-  AttributeCalls
+stack Attributed = RoomPort, FragileDisk, PromptDisk, Replicator, Attributes, FenceScheduler, Fencer, Controller,
+  Executor, Trials, AttributeCalls
 
 model AttributeRules {
   nodes members: 2 of Attributed {
     RoomPort { room: 3, quorum: 2 },
-    Controller { initial: unscored(promotable(sized(2), false)) },
-    Trials { instances: 2 }
+    Controller { initial: unscored(promotable(sized(2), false)), comparesPlans: false },
+    Trials { instances: 2 },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -128,8 +130,9 @@ model ScoreDuringReform of AttributeRules {
 model ScoreFenced {
   nodes weak: 1 of Attributed {
     RoomPort { room: 3, quorum: 2 },
-    Controller { initial: frozen(unscored(promotable(sized(2), false))) },
-    AttributeCalls { atStart: true }
+    Controller { initial: frozen(unscored(promotable(sized(2), false))), comparesPlans: false },
+    AttributeCalls { atStart: true },
+    Replicator { comparesDigests: false }
   }
   nodes strong: 1 of Attributed {
     RoomPort {
@@ -138,7 +141,8 @@ model ScoreFenced {
       all: 2,
       topology: Topology(levels: [], devices: [working with { name: "foreign" }])
     },
-    Controller { initial: frozen(unscored(promotable(sized(2), false))) }
+    Controller { initial: frozen(unscored(promotable(sized(2), false))), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -159,7 +163,11 @@ model ScoreFenced {
 
 /// A dampened value reaches the scheduler even if the ring changes meanwhile, and a private one never does.
 model AttributeDampened of AttributeRules {
-  nodes members: 2 of Attributed { RoomPort { room: 3, quorum: 2 }, Controller { initial: bare(2) } }
+  nodes members: 2 of Attributed {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: bare(2), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     timers early <= 1
@@ -181,8 +189,9 @@ model AttributeDampened of AttributeRules {
 model ScoreNotified {
   nodes members: 1 of Attributed {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: unscored(promotable(sized(1), true)) },
-    AttributeCalls { atStart: true }
+    Controller { initial: unscored(promotable(sized(1), true)), comparesPlans: false },
+    AttributeCalls { atStart: true },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

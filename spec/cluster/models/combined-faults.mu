@@ -14,8 +14,9 @@ use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Tear, Straddl
 model ClusterGuarantees {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2 },
-    Controller { initial: sized(3) },
-    Console { base: sized(3) }
+    Controller { initial: sized(3), comparesPlans: false },
+    Console { base: sized(3) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -241,7 +242,8 @@ model ClusterOneFencer of ClusterGuarantees {
 model ClusterSplitLevel of ClusterOneFencer {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2, unwired: { 3 }, topology: twoSupplies },
-    Controller { initial: sized(3) }
+    Controller { initial: sized(3), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   expect holds, distinct 446
@@ -251,7 +253,8 @@ model ClusterSplitLevel of ClusterOneFencer {
 model ClusterDisabledDevice of ClusterGuarantees {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 2, topology: outdatedList },
-    Controller { initial: withDisabled(sized(3), "foreign") }
+    Controller { initial: withDisabled(sized(3), "foreign"), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -287,8 +290,9 @@ model PairPromotes of ClusterGuarantees {
 model PairPrimaryRestarts of ClusterGuarantees {
   nodes members: 2 of Controlled {
     RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
-    Controller { initial: inMaintenance(promotable(sized(2), false), 1) },
-    Trials { instances: 2, primaries: { 2 } }
+    Controller { initial: inMaintenance(promotable(sized(2), false), 1), comparesPlans: false },
+    Trials { instances: 2, primaries: { 2 } },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -320,8 +324,9 @@ model PairOrphan of ClusterGuarantees {
 model StartupOrphan of PairOrphan {
   nodes members: 1 of Controlled {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: withOption(sized(2), "stonith-enabled", false) },
-    Console { base: bare(2) }
+    Controller { initial: withOption(sized(2), "stonith-enabled", false), comparesPlans: false },
+    Console { base: bare(2) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

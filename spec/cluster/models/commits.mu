@@ -20,7 +20,7 @@ monitor NoRevival {
 
 /// A change reaches only the node that submitted it. That node returns after the others have formed a ring.
 model AbandonedChange of ClusterGuarantees {
-  nodes members { Replicator { tracksCommits: true }, Controller { initial: bare(3) }, Console { base: bare(3) } }
+  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
   world {
     operator Tear(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
@@ -61,7 +61,6 @@ model CommittedOnOneDisk of AbandonedAtRestart {
 model CommittedInPair of ClusterGuarantees {
   nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Replicator { tracksCommits: true },
     Controller { initial: bare(2) },
     Console { base: bare(2) }
   }

@@ -16,6 +16,7 @@ use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, RoomPort, Rooms
 use cluster/models/cibs: preferringB, sized, ticketed, value, withOption
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, probe
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 const stopTimeout: int = 300_000
 
@@ -84,15 +85,16 @@ machine Services {
   }
 }
 
-stack Serviced = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Services,
-  Console
+stack Serviced = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Services, Console
 
 /// The group is deleted, and the daemon is killed at any time. The stops keep their order and their timeout.
 model GroupDeleted {
   nodes members: 1 of Serviced {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: grouped(1, ["files", "web"]) },
-    Console { base: grouped(1, []) }
+    Controller { initial: grouped(1, ["files", "web"]), comparesPlans: false },
+    Console { base: grouped(1, []) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -161,17 +163,21 @@ machine Renamer {
     names: list<text> = ["mount", "volume"]
   }
   on Rename {
-    emit SubmitRequest(id: 0, order: Configure(cluster: grouped(1, [names[0], "web"]), changed: {}))
+    emit ChangeCib(id: -10, change: Whole(grouped(1, [names[0], "web"]), changed: {}))
     names := drop(names, 1)
   }
 }
 
-stack Renaming = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Services,
-  Renamer
+stack Renaming = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Services, Renamer
 
 /// The file system gets a third name before it has stopped under its first.
 model MemberRenamedTwice {
-  nodes members: 1 of Renaming { RoomPort { room: 2, quorum: 1 }, Controller { initial: grouped(1, ["files", "web"]) } }
+  nodes members: 1 of Renaming {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: grouped(1, ["files", "web"]), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone

@@ -27,6 +27,7 @@ use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms, Unplug
 use cluster/models/cibs: promotable, sized, value
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, Trials
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 /// This node notices that its replication link is gone.
 signal LinkLost
@@ -104,7 +105,7 @@ machine FencePeerHandler {
     } else if id == banId and done {
       become Done
       if primary { emit WroteAlone }
-    } else if id < 0 {
+    } else if id in { pingId, banId } {
       become Waiting
       if id == pingId { banLostNode() }
     }
@@ -116,7 +117,7 @@ machine FencePeerHandler {
   }
   routine ban() {
     when cluster is Some(given) else "the node has no CIB yet"
-    emit SubmitRequest(id: banId, order: Configure(cluster: promotedOnlyOn(given, given.hosts[self]), changed: {}))
+    emit ChangeCib(id: banId, change: Whole(promotedOnlyOn(given, given.hosts[self]), changed: {}))
   }
 }
 
@@ -132,15 +133,16 @@ monitor NoOutdatedPrimary {
   on Activated(role) at node { assert current: not role.promoted or writers subset { node } }
 }
 
-stack DrbdNode = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
-  Console, FencePeerHandler
+stack DrbdNode = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console, FencePeerHandler
 
 /// The replication link alone is cut, and the operator may then try a switchover.
 model DrbdLinkCut {
   nodes members: 2 of DrbdNode {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: promotable(sized(2), false) },
-    Trials { instances: 2 }
+    Controller { initial: promotable(sized(2), false), comparesPlans: false },
+    Trials { instances: 2 },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

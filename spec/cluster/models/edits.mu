@@ -9,6 +9,7 @@ use cluster/replication/storage: NoSpace
 use cluster/revisions: Revision
 use cluster/models/cibs: bare
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part
+use cluster/models/editor: PromptDisk
 
 signal Write
 
@@ -18,8 +19,6 @@ type Verdict = Open | Written | Outdated | Unconfirmed | Refused
 machine Writer {
   config {
     count: int
-    /// The size of its edit.
-    bytes: int = 0
   }
   state {
     hasQuorum: bool = false
@@ -44,15 +43,7 @@ machine Writer {
     emit SubmitRequest(
       id: 1,
       order: Revise(
-        edit: Edit(
-          token: "",
-          base: read[0],
-          content: content,
-          changed: {},
-          resolves: false,
-          remark: remark,
-          bytes: config.bytes
-        )
+        edit: Edit(token: "", base: read[0], content: content, changed: {}, resolves: false, remark: remark)
       )
     )
   }
@@ -65,11 +56,15 @@ machine Writer {
   }
 }
 
-stack Writers = RoomPort, CibStore, Replicator, Writer
+stack Writers = RoomPort, CibStore, PromptDisk, Replicator, Writer
 
 /// Two nodes write, and the third is cut off at any moment, so that requests are repeated.
 model TwoWriters {
-  nodes members: 3 of Writers { RoomPort { room: 4, quorum: 2 }, Writer { count: 3 } }
+  nodes members: 3 of Writers {
+    RoomPort { room: 4, quorum: 2 },
+    Writer { count: 3 },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone

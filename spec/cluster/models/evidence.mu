@@ -10,7 +10,7 @@ use policy/unpack/resources: promotedMax
 use policy/state: SchedulerState, topOf, stopped
 use cluster/controller: ReadyToExit
 use cluster/gate/confirmation: ConfirmationDecided
-use cluster/messages: reportIn, Announced, Finished, FirstCib, ApplyRequest, Planned, Replica
+use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned, Replica
 use cluster/outcomes: NodeHistory, lastAction
 use cluster/fence-devices: providedBy
 use policy/cib: Cib
@@ -134,7 +134,7 @@ monitor RecordedActivity {
       Fenced(target, done, _) where done => fenced(target, from)
       OperationResult(job, _) where from in unrecorded => forget(from, job.name)
       RelayedReport(satellite, _, _) where satellite in unrecorded => clear(satellite)
-      _ where reportIn(msg) != None and from in unrecorded => presumeEnded()
+      _ where msg is StatusReport(_, _, _) and from in unrecorded => presumeEnded()
       _ => ignore "the message ends no activity"
     }
   }

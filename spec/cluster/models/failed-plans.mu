@@ -17,6 +17,7 @@ use cluster/models/abstract-ring: DaemonExited, Kill, LoseToken, Part, RoomPort,
 use cluster/models/cibs: monitored, promotable, promotionTicketed, sized, ticketed, withAddress
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, Console, Die, FragileDisk, OperatorRequest, Trials
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 /// A location for a resource that does not exist is a runtime error in the scheduler.
 fn unplannable(inout given: Cluster) {
@@ -52,7 +53,7 @@ machine Spoiler {
     toggles := toggles + 1
     let next = if toggles == 1 and not isSpoilt then unplannable(original[0]) else original[0]
     isSpoilt := false
-    emit SubmitRequest(id: -10 - toggles, order: Configure(cluster: next, changed: {}))
+    emit ChangeCib(id: -10 - toggles, change: Whole(next, changed: {}))
   }
   on SpoilCopy {
     when toggles == 0 else "the operator has acted already"
@@ -61,14 +62,15 @@ machine Spoiler {
   }
 }
 
-stack Spoilt = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials, Console,
-  Spoiler
+stack Spoilt = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console, Spoiler
 
 /// The operator makes a change for which every plan fails. Nothing is disturbed.
 model PlanFails of ClusterGuarantees {
   nodes members: 2 of Spoilt {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: sized(2), survivesFailedPlans: true }
+    Controller { initial: sized(2), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -109,7 +111,8 @@ model PlanFailsOnOne of PlanFails {
 model PlanAbandonedOnOne of ClusterGuarantees {
   nodes members: 2 of Spoilt {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: sized(2), survivesFailedPlans: true, comparesPlans: true }
+    Controller { initial: sized(2), comparesPlans: true },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -139,14 +142,15 @@ machine Repeater {
   }
 }
 
-stack Repeating = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
-  Console, Repeater
+stack Repeating = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console, Repeater
 
 /// No step can end the second pause. Otherwise the runtime would repeat that step for ever.
 model PlanAbandonedTwice of ClusterGuarantees {
   nodes members: 1 of Repeating {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: sized(1), survivesFailedPlans: true }
+    Controller { initial: sized(1), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -186,7 +190,8 @@ model QuorumLostWithoutPlan of PlanFails {
 model LeaseWithoutPlan of ClusterGuarantees {
   nodes members: 1 of Spoilt {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: ticketed(sized(1), "stop"), survivesFailedPlans: true }
+    Controller { initial: ticketed(sized(1), "stop"), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -245,7 +250,8 @@ model DemotionFailsWithoutPlan of DemotesWithoutPlan {
 model PassiveSiteWithoutPlan of ClusterGuarantees {
   nodes members: 1 of Spoilt {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: promotionTicketed(sized(1), false), survivesFailedPlans: true }
+    Controller { initial: promotionTicketed(sized(1), false), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

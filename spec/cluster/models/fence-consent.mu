@@ -7,7 +7,6 @@ use cluster/fencer: Fencer, Request, CallFenceAgent, FenceAgentResult, FencingOv
 use cluster/messages: Announce, Announced, ControllerMessage, FencingOrdered, ProtocolAgreed, Serving
 use cluster/models/abstract-ring: working
 use cluster/models/watchdog: MulticastMessage, DeliverMessage
-use cluster/versions: protocolVersion
 
 /// Environment inputs. `Demand`: the members of this node's ring receive a request. `Bar`: this node may not use these devices.
 signal Demand(action: text)
@@ -48,7 +47,7 @@ machine FencerHost {
     view := members
     unreported := members
     outdated := size(held)
-    emit ProtocolAgreed(protocol: protocolVersion)
+    emit ProtocolAgreed
     emit Announce(msg: HasQuorum(now: size(view) > 1))
   }
   on Demand(action) {

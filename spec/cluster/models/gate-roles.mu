@@ -48,7 +48,6 @@ signal OperatorConfirms(role: int)
 machine RoleWitness {
   config {
     cluster: Cluster = blockingClone(1)
-    remembers: bool = true
     /// Whether the operator may confirm a role that the instance exceeds.
     errs: bool = false
   }
@@ -67,13 +66,7 @@ machine RoleWitness {
     var cluster = config.cluster
     cluster.cib.quorate := true
     cluster.cib.nodes[0] := asOnline(cluster.cib.nodes[0], history)
-    return GateView(
-      cluster: cluster,
-      rebooting: {},
-      excused: {},
-      memory: emptyMemory,
-      roles: if config.remembers then Some(table()) else None
-    )
+    return GateView(cluster: cluster, rebooting: {}, excused: {}, memory: emptyMemory, roles: table())
   }
   fn gateRole(): int =
     highestRoleAt(view(), limitsOf(config.cluster.cib, probe.name), probe, Slot(node: self, number: None))
@@ -126,12 +119,8 @@ machine RoleWitness {
 
   routine end(job: Job, code: int, lost: bool) {
     history := withAgentResult(history, job, AgentResult(status: statusDone, code: code, at: 0), true)
-    // The gate reads neither the last failure nor the size of a fail count.
-    history.failures := [
-      f with { count: 1 }
-      for f in history.failures
-      where f.task == taskDemote and not config.remembers
-    ]
+    // The gate reads neither the last failure nor the fail counts.
+    history.failures := []
     history.histories := [
       h with { entries: [o for o in h.entries where not o.isLastFailure] }
       for h in history.histories
@@ -226,12 +215,6 @@ model GateRemembers {
 model GateRemembersUnprobed of GateRemembers {
   nodes witness { RoleWitness { cluster: withOption(blockingClone(1), "enable-startup-probes", false) } }
   expect holds
-}
-
-/// A ring with a member before `rolesProtocol` forgets roles.
-model GateInfers of GateRemembers {
-  nodes witness { RoleWitness { remembers: false } }
-  expect violated neverBelow
 }
 
 /// A failed stop with `on-fail=ignore` counts as a success.

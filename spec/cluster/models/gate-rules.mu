@@ -30,7 +30,7 @@ fn jobFor(task: text): Job = if task == taskMonitor then probe else probe with {
 fn probed(given: Cluster): GateView {
   let history = withAgentResult(emptyHistory, probe, AgentResult(status: statusDone, code: exitNotRunning, at: 0), true)
   let cib = given.cib with { quorate: true, nodes: [asOnline(n, history) for n in given.cib.nodes] }
-  return GateView(cluster: given with { cib: cib }, rebooting: {}, excused: {}, memory: emptyMemory, roles: Some({}))
+  return GateView(cluster: given with { cib: cib }, rebooting: {}, excused: {}, memory: emptyMemory, roles: {})
 }
 
 /// Records an operation, which is pending if it has no exit code. A migration goes to node 2.
@@ -47,12 +47,12 @@ fn ran(inout view: GateView, node: Node, task: text, code: int?) {
   }
   view.cluster.cib.nodes[h] := withNodeHistory(view.cluster.cib.nodes[h], history)
   let i = instanceIn(job)
-  var table = view.roles ?? {}
+  var table = view.roles
   let mayArrive = exists slot in get(view.memory.unverified, job.name) ?? {}: slot.node == node
   let begun = afterBeginning(recordOf(table, node, i), task, mayArrive)
   setRecord(table, node, i, afterHistory(begun, historyOf(history, job), view.cluster.cib, true))
   if task == taskMigrateTo { setRecord(table, 2, i, expectingArrival(recordOf(table, 2, i))) }
-  view.roles := Some(table)
+  view.roles := table
 }
 fn running(given: Cluster): GateView = ran(probed(given), 1, taskStart, Some(exitOk))
 
@@ -96,14 +96,8 @@ fn twoOfThree(unique: bool): Cluster {
   return cluster
 }
 
-/// The verdict of rings with and without records of roles. If they differ, it is one that no example expects.
-fn verdict(view: GateView, node: Node, task: text): Refusal? {
-  let target: Node = if task == taskMigrateTo then 2 else node
-  let refusal = refusalOf(view, node, jobFor(task), target)
-  return
-    if refusal == refusalOf(view with { roles: None }, node, jobFor(task), target) then refusal
-    else Some(MayBeActiveOn({}))
-}
+fn verdict(view: GateView, node: Node, task: text): Refusal? =
+  refusalOf(view, node, jobFor(task), if task == taskMigrateTo then 2 else node)
 fn startOf(view: GateView, name: text, number: int?): Refusal? =
   refusalOf(view, 1, jobFor(taskStart) with { name: name, number: number }, 1)
 
@@ -259,23 +253,22 @@ fn reprobed(view: GateView, code: int): GateView = ran(firstRefreshed(view), 1, 
 fn claim(node: Node, role: int): RoleConfirmation =
   RoleConfirmation(resource: "web", number: None, node: node, role: role)
 fn confirmed(inout view: GateView, role: int) {
-  view.roles := Some(applyConfirmation(view.roles ?? {}, claim(1, role), view.cluster))
+  applyConfirmation(view.roles, claim(1, role), view.cluster)
 }
-fn objectionOn(view: GateView, node: Node): Objection? =
-  objectionTo(claim(node, stopped), view.roles ?? {}, view.cluster)
+fn objectionOn(view: GateView, node: Node): Objection? = objectionTo(claim(node, stopped), view.roles, view.cluster)
 
-/// Whether node 3 is refused an action for the sake of this holder, which a ring before `rolesProtocol` overlooks.
+/// Whether node 3 is refused an action for the sake of this holder, and only because the gate has recorded its role.
 fn isRemembered(view: GateView, task: text, holder: Node): bool =
   differ(
     refusalOf(view, 3, jobFor(task), 3),
     MayBeActiveOn({ holder }),
-    refusalOf(view with { roles: None }, 3, jobFor(task), 3)
+    refusalOf(view with { roles: {} }, 3, jobFor(task), 3)
   )
 
 /// Only the gate knows of this instance on node 2.
 fn withNumbered(inout view: GateView, number: int) {
   let instance = instanceIn(probe) with { number: Some(number) }
-  view.roles := Some({ 2: { instance: RoleRecord(role: started, basis: FromResults) } })
+  view.roles := { 2: { instance: RoleRecord(role: started, basis: FromResults) } }
 }
 
 fn reportOfThird(role: int, basis: RoleBasis): RoleReport =

@@ -18,6 +18,7 @@ use cluster/models/combined-faults: ClusterGuarantees, PairPromotes
 use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/properties: Pairwise
 use cluster/models/world: Command, Console, Controlled, FragileDisk, OperatorRequest, Trials, probe
+use cluster/models/editor: Editor, PromptDisk
 
 fn startWeb(): Job = probe with { task: taskStart, expected: exitOk }
 fn promoteWeb(): Job = startWeb() with { task: taskPromote }
@@ -87,8 +88,9 @@ model ArbitraryStartWithTicket of ArbitraryStart {
 model FrozenProbe of ClusterGuarantees {
   nodes members: 1 of Controlled {
     RoomPort { room: 2, quorum: 2 },
-    Controller { initial: frozen(sized(3)) },
-    Trials { broken: { taskMonitor } }
+    Controller { initial: frozen(sized(3)), comparesPlans: false },
+    Trials { broken: { taskMonitor } },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   monitors ActiveOnce, SoundPlans
@@ -101,7 +103,8 @@ model FrozenProbe of ClusterGuarantees {
 model FrozenNewcomer of ClusterGuarantees {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 3, tieBreaker: Some(3), lagging: true },
-    Controller { initial: frozen(preferringB(sized(3))) }
+    Controller { initial: frozen(preferringB(sized(3))), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms { neighbour: Some(1) }
   world {
@@ -113,14 +116,6 @@ model FrozenNewcomer of ClusterGuarantees {
   }
   monitors ActiveOnce, SoundPlans
   sometimes returns: 1.active and 1.neverQuorate == { 2 } and 1.idle
-  expect holds
-}
-
-/// The members exchange their records of roles, as daemons do, with races between all messages.
-model PairCarriesRoles of PairPromotes {
-  nodes members { Controller { carriesRoles: true } }
-  sometimes reported:
-    exists n in members: n.Controller.phase == Waiting and size(n.Controller.members) == 2 and n.roleReport.roles != {}
   expect holds
 }
 
@@ -136,14 +131,15 @@ machine Misleader {
   }
 }
 
-stack Misled = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials, Console,
-  Misleader
+stack Misled = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console, Misleader
 
 /// Node 2 plans a recovery of which node 1 knows nothing. Without the digests, it would wait for ever for node 1's stop.
 model ReplicasDiverge of ClusterGuarantees {
   nodes members: 2 of Misled {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: sized(2), comparesPlans: true }
+    Controller { initial: sized(2), comparesPlans: true },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

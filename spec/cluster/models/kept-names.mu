@@ -1,4 +1,4 @@
-/// Upgrades from release 0.4.2, whose CIB could give a node another name than the nodelist (rule 4 of `cluster/identity`).
+/// The state folders of release 0.4.2, whose CIB could give a node another name than the nodelist (rule 4 of `cluster/identity`).
 
 use cluster/properties: SoundPlans
 use cluster/messages: Planned
@@ -17,13 +17,17 @@ monitor StoredNames {
   on MachineFenced(name) at node { fenced := fenced or name == "y" }
 }
 
-/// The last member of release 0.4.2 leaves the ring.
-model RollingUpgrade {
-  nodes old: 2 of InstalledNode { Installation { export: OldName }, Controller { initial: firstCib() } }
-  nodes third: 1 of InstalledNode {
+/// Node 3 cannot introduce itself, and then leaves the ring.
+model KeptNameUnlisted {
+  nodes old: 2 of InstalledNode {
     Installation { export: OldName },
-    Replicator { protocol: 8 },
-    Controller { initial: firstCib() }
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
+  nodes third: 1 of InstalledNode {
+    Installation { export: OldName, listsItself: false },
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   world {
     views View, Multicast, Deliver
@@ -40,9 +44,14 @@ model RollingUpgrade {
 model UpgradeAtOnce {
   nodes old: 2 of InstalledNode {
     Installation { export: OldName, first: Some(EarlierFolder) },
-    Controller { initial: firstCib() }
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
-  nodes third: 1 of InstalledNode { Installation { first: Some(EmptyFolder) }, Controller { initial: firstCib() } }
+  nodes third: 1 of InstalledNode {
+    Installation { first: Some(EmptyFolder) },
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   world {
     views View, Multicast, Deliver
     restarts
@@ -59,9 +68,14 @@ model UpgradeAtOnce {
 model KeptNameListed {
   nodes old: 2 of InstalledNode {
     Installation { export: OldName, first: Some(EarlierFolder) },
-    Controller { initial: firstCib() }
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
-  nodes third: 1 of InstalledNode { Installation { first: Some(EmptyFolder) }, Controller { initial: firstCib() } }
+  nodes third: 1 of InstalledNode {
+    Installation { first: Some(EmptyFolder) },
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   world {
     views View, Multicast, Deliver
     operator ListStoredName at any node <= 3

@@ -110,7 +110,8 @@ model GrantAfterReboot of ClusterGuarantees {
 model PairRevokes of ClusterGuarantees {
   nodes members: 2 of Controlled {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: ticketed(sized(2), "stop") }
+    Controller { initial: ticketed(sized(2), "stop"), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

@@ -26,6 +26,7 @@ use cluster/revisions: Revision
 use cluster/models/cibs: trial, trialNode, value, withOption
 use cluster/models/nodelist: View, Multicast, Deliver
 use policy/cib: Location
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 /// What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
 /// the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
@@ -112,6 +113,8 @@ fn storedAs(cluster: Cluster, seq: int): Stored {
 /// A machine with its files, its state folder, its agent and its end of the ring. A crash leaves its resource running.
 machine Installation {
   config {
+    /// Otherwise the node's own file has dropped it, so the members ignore its `Introduction`.
+    listsItself: bool = true
     export: Export = Current
     /// The overhaul before the first start.
     first: Overhaul? = None
@@ -178,7 +181,11 @@ machine Installation {
   on FirstCib { describe() }
   on Synchronized { describe() }
   routine describe() {
-    let names = { n: NodeName(name: one, key: one, id: value("", None, None)) for n, one in listed }
+    let names = {
+      n: NodeName(name: one, key: one, id: value("", None, None))
+      for n, one in listed
+      where config.listsItself or n != self
+    }
     let file = NodelistFile(version: version, dynamic: config.dynamic, names: names)
     let cluster = if disk is Some(stored) then stored.current.cluster.source else "first"
     emit Described(
@@ -204,7 +211,7 @@ machine Installation {
   on StopNode { emit SubmitRequest(id: 2, order: RequestShutdown) }
   on LoadExport(export) {
     emit SupplyCib(cluster: exported(export))
-    emit SubmitRequest(id: 1, order: Configure(cluster: exported(export), changed: {}))
+    emit ChangeCib(id: 1, change: Whole(exported(export), changed: {}))
   }
 
   on View(members) {
@@ -256,7 +263,7 @@ machine Installation {
   }
 }
 
-stack InstalledNode = Installation, Nodelist, Replicator, FenceScheduler, Controller, Executor
+stack InstalledNode = Installation, Nodelist, PromptDisk, Editor, Replicator, FenceScheduler, Controller, Executor
 
 monitor Machines {
   state {
@@ -298,8 +305,14 @@ fn firstCib(): Cluster = exported(Current) with { source: "first" }
 
 /// Any export is loaded, before or after node 3 is lost.
 model OldExports {
-  nodes old: 2 of InstalledNode { Controller { initial: firstCib() } }
-  nodes third: 1 of InstalledNode { Controller { initial: firstCib() } }
+  nodes old: 2 of InstalledNode {
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
+  nodes third: 1 of InstalledNode {
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   world {
     views View, Multicast, Deliver
     schedule {
@@ -310,10 +323,6 @@ model OldExports {
   monitors Machines, Folders, SoundPlans
   sometimes recovered: Machines.running == { "a" } and not 3.up
   expect holds, distinct 60
-}
-model OldExportsBefore of OldExports {
-  nodes third { Replicator { protocol: 8 } }
-  expect violated oneNodeEach
 }
 
 /// The stored CIB disagrees with the nodelist, and the nodes start one by one.
@@ -348,10 +357,6 @@ model Overhauls of OldExports {
   sometimes admitted: Machines.running == { "z" }
   expect holds, distinct 614
 }
-model OverhaulsBefore of Overhauls {
-  nodes old { Replicator { protocol: 8 } }
-  expect violated oneNodeEach
-}
 
 /// With a dynamic nodelist, node 3 is removed, and its id is given to a new machine.
 model ReusedId of Overhauls {
@@ -370,7 +375,8 @@ model RemovedInMaintenance {
   nodes 3 of InstalledNode {
     Installation { dynamic: true },
     Nodelist { listing: dynamicList },
-    Controller { initial: firstCib() }
+    Controller { initial: firstCib(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   world {
     views View, Multicast, Deliver
@@ -399,13 +405,9 @@ model TwinJoiner of ForeignJoiner {
   sometimes undecided: 1.wantsCib
   expect holds, distinct 160
 }
-model TwinJoinerBefore of TwinJoiner {
-  nodes old { Replicator { protocol: 8 } }
-  expect violated ownCibOnly
-}
-/// A folder that has moved does not win on a ring of the earlier protocol either.
-model ForeignJoinerMixed of ForeignJoiner {
-  nodes old { Replicator { protocol: 8 } }
+/// A folder that has moved does not win either if other members cannot introduce themselves.
+model ForeignJoinerUnlisted of ForeignJoiner {
+  nodes old { Installation { listsItself: false } }
   expect holds, distinct 272
 }
 
@@ -449,7 +451,8 @@ model RebuiltCluster {
   nodes 3 of InstalledNode {
     Installation { dynamic: true },
     Nodelist { listing: dynamicList },
-    Controller { initial: exported(Fewer) with { source: "first" } }
+    Controller { initial: exported(Fewer) with { source: "first" }, comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   world {
     views View, Multicast, Deliver

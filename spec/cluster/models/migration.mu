@@ -15,6 +15,7 @@ use cluster/replication: Replicator
 use cluster/models/cibs: set, sized, trial, value, preferring, withAddressAfter
 use cluster/models/world: FragileDisk, Console, Command, OperatorRequest, Fail, labelIn
 use cluster/models/abstract-ring: Room, RoomPort, Gone, DaemonExited, Part, Overhear, Kill
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 /// `definition` is the label of the call's parameters.
 message GuestCall(job: Job, target: Node, definition: text)
@@ -104,7 +105,7 @@ machine GuestAgent {
   on DeleteGuest {
     var without = migrating(sized(3))
     without.cib.resources := [r for r in without.cib.resources where r.name != "web"]
-    emit SubmitRequest(id: 0, order: Configure(cluster: without, changed: {}))
+    emit ChangeCib(id: -10, change: Whole(without, changed: {}))
   }
   on Evacuate { emit Command(wish: Standby) }
   on Execute(job, action) { reprobing := job.task == taskMonitor and action < 0 }
@@ -141,15 +142,17 @@ machine GuestAgent {
   }
 }
 
-stack GuestHost = RoomPort, FragileDisk, Replicator, FenceScheduler, Fencer, Controller, Executor, GuestAgent, Console
+stack GuestHost = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, FenceScheduler, Fencer, Controller, Executor,
+  GuestAgent, Console
 stack GuestRoom = Room, Hypervisors
 
 /// The guest's node goes into standby.
 model Migration {
   nodes members: 3 of GuestHost {
     RoomPort { room: 4, quorum: 2 },
-    Controller { initial: migrating(sized(3)) },
-    GuestAgent { room: 4 }
+    Controller { initial: migrating(sized(3)), comparesPlans: false },
+    GuestAgent { room: 4 },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of GuestRoom
   world {

@@ -13,6 +13,7 @@ use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/fence-scheduler: FenceScheduler
 use cluster/models/cibs: trial, trialNode
+use cluster/models/editor: PromptDisk
 
 /// The payload of a multicast. Abstract views have no sequence numbers, which controllers need, so the members first agree on one.
 type Carried = Highest(seq: int) | Word(msg as "word": ControllerMessage)
@@ -86,7 +87,7 @@ machine Surroundings {
   }
 }
 
-stack ListedNode = Surroundings, Nodelist, CibStore, Replicator, FenceScheduler, Controller, Executor
+stack ListedNode = Surroundings, Nodelist, CibStore, PromptDisk, Replicator, FenceScheduler, Controller, Executor
 
 /// Checks each amendment against an independent record of files, rings and fencing.
 monitor NodelistLaws {
@@ -151,10 +152,15 @@ monitor Silence {
 fn founders(): Cluster = Cluster(source: "", cib: trial(["a", "b", "d"], true, []), hosts: { 1: 0, 2: 1, 4: 2 })
 
 model NodelistRules {
-  nodes old: 2 of ListedNode { Nodelist { listing: original }, Controller { initial: founders() } }
+  nodes old: 2 of ListedNode {
+    Nodelist { listing: original },
+    Controller { initial: founders(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes new: 1 of ListedNode {
     Nodelist { listing: original, entry: Some(trialNode("c")) },
-    Controller { initial: founders() }
+    Controller { initial: founders(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   world {
     views View, Multicast, Deliver
@@ -206,7 +212,8 @@ model NodelistOff of NodelistRules {
   nodes 3 of ListedNode {
     Surroundings { file: static },
     Nodelist { listing: static, entry: Some(trialNode("c")) },
-    Controller { initial: founders() }
+    Controller { initial: founders(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   world {
     schedule {

@@ -11,11 +11,6 @@ model OppositeRole of Pairwise {
   nodes room { Director { features: restarting } }
 }
 
-/// With protocol 9, a pending stop hides the role of an instance from the gate.
-model OppositeRoleInferred of OppositeRole {
-  nodes members { Replicator { protocol: 9 } }
-}
-
 const migrating: Features = restarting with { migration: true, change: "none" }
 
 /// `replica` migrates, while the only instance moves by stop and start.

@@ -19,6 +19,7 @@ use cluster/models/cibs: monitored, monitoredByRole, preferringB, promotable, si
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/dry-run: Forecaster, Preview
 use cluster/models/world: Command, Console, Die, Fail, FragileDisk, OperatorRequest, Recover, Trials
+use cluster/models/editor: Editor, PromptDisk
 
 /// A promotable clone, and an address that starts after its promotion.
 fn database(count: int): Cluster = withAddress(promotable(sized(count), false))
@@ -280,16 +281,17 @@ model PairFencedOnce of ClusterGuarantees {
   expect holds, distinct 6_637
 }
 
-stack Previewing = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
-  Console, Forecaster
+stack Previewing = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console, Forecaster
 
 /// Each command does what its dry run said, also after an operation has failed.
 model DryRuns of ClusterGuarantees {
   nodes members: 2 of Previewing {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: database(2) },
+    Controller { initial: database(2), comparesPlans: false },
     Trials { instances: 2 },
-    Console { base: database(2) }
+    Console { base: database(2) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

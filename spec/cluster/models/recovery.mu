@@ -13,6 +13,7 @@ use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/models/cibs: trial, set, value
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 /// Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
 /// `StepBack`: this node goes into standby.
@@ -76,10 +77,10 @@ machine GroupAgents {
   on Forgive {
     emit SubmitRequest(id: 1, order: CleanUp(CleanupRequest(resource: Some("base"), alone: true)))
   }
-  on StepBack { emit SubmitRequest(id: 2, order: SetStandby(node: self, on: true)) }
+  on StepBack { emit ChangeCib(id: 2, change: InStandby(self)) }
 }
 
-stack GroupNode = RoomPort, CibStore, Replicator, Controller, Executor, GroupAgents
+stack GroupNode = RoomPort, CibStore, PromptDisk, Editor, Replicator, Controller, Executor, GroupAgents
 
 monitor Announcements {
   state {
@@ -122,7 +123,11 @@ fn grouped(): Cluster {
 
 /// `base` dies until it reaches its migration threshold. `service` never fails, and gets the same hints as `base`.
 model RecoveryCounts {
-  nodes members: 2 of GroupNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: grouped() } }
+  nodes members: 2 of GroupNode {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: grouped(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
@@ -145,8 +150,9 @@ model RecoveryCounts {
 model RecoverySettles {
   nodes members: 2 of GroupNode {
     RoomPort { room: 3, quorum: 2 },
-    Controller { initial: grouped() },
-    GroupAgents { settling: { "service" } }
+    Controller { initial: grouped(), comparesPlans: false },
+    GroupAgents { settling: { "service" } },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -178,7 +184,11 @@ model RecoverySettles {
 /// Shows the gap without settling stops: `service` is stopped for a restart, the start of `base` fails, and no later action informs the
 /// agent of `service`.
 model RecoveryHole of RecoverySettles {
-  nodes members: 2 of GroupNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: grouped() } }
+  nodes members: 2 of GroupNode {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: grouped(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     operator BaseDies at { 1 } <= 1

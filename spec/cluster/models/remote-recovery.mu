@@ -10,9 +10,11 @@ use cluster/models/abstract-ring: RoomPort, Rooms, Gone
 use cluster/models/cibs: set, value
 use cluster/models/recovery: Announcements, BaseDies, BaseBreaks, GroupAgents, grouped
 use cluster/models/remote-world: Adopter, Outpost, Snap
+use cluster/models/editor: Editor, PromptDisk
 
 stack GroupSatellite = Outpost, RemoteExecutor, Executor, GroupAgents
-stack GroupParent = RoomPort, Adopter, CibStore, Replicator, RemoteNodes, Controller, Executor, GroupAgents
+stack GroupParent = RoomPort, Adopter, CibStore, PromptDisk, Editor, Replicator, RemoteNodes, Controller, Executor,
+  GroupAgents
 
 fn groupedOnSatellite(): Cluster {
   var cluster = grouped() with { hosts: { 1: 0, 3: 1 } }
@@ -27,7 +29,11 @@ model RemoteSettles {
     GroupAgents { settling: { "service" } }
   }
   nodes room: 1 of Rooms { outside: satellite }
-  nodes members: 1 of GroupParent { RoomPort { room: 2, quorum: 1 }, Controller { initial: groupedOnSatellite() } }
+  nodes members: 1 of GroupParent {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: groupedOnSatellite(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   world {
     links stream, notice Gone
     timers early <= 0

@@ -22,6 +22,7 @@ use cluster/properties: Activated, Deactivated, PoweredOff
 use cluster/models/cibs: set, trial, value
 use cluster/models/world: FragileDisk, Trials, Console, OperationsOverlap
 use cluster/models/abstract-ring: RoomPort, Here, Welcome, KillDaemon, Kill, Booted, DaemonExited, Gone
+use cluster/models/editor: Editor, PromptDisk
 
 const outpost: Node = 1
 const seats: map<Node, int> = { 1: 0, 3: 1, 4: 2, 5: 3 }
@@ -160,8 +161,8 @@ machine Outpost {
   }
 }
 
-stack Adopting = RoomPort, Adopter, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, RemoteNodes, Controller,
-  Executor, Trials, Console
+stack Adopting = RoomPort, Adopter, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer,
+  RemoteNodes, Controller, Executor, Trials, Console
 stack Outposts = Outpost, RemoteExecutor, Executor, Trials
 
 /// Records the starts and stops of the satellite's resource, and whether a fence device was called for the satellite.

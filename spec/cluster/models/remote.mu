@@ -14,8 +14,9 @@ model RemoteRules {
   nodes room: 1 of Rooms { outside: satellite }
   nodes members: 2 of Adopting {
     RoomPort { room: 2, quorum: 2 },
-    Controller { initial: withSatellite(2) },
-    Console { base: withSatellite(2) }
+    Controller { initial: withSatellite(2), comparesPlans: false },
+    Console { base: withSatellite(2) },
+    Replicator { comparesDigests: false }
   }
   world {
     links stream, notice Gone

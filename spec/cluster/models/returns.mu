@@ -24,7 +24,8 @@ monitor FencedOnce {
 model CompanionsFenced {
   nodes members: 3 of Controlled {
     RoomPort { room: 4, quorum: 3, tieBreaker: Some(1) },
-    Controller { initial: sized(3) }
+    Controller { initial: sized(3), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

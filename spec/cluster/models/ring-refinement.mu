@@ -102,7 +102,7 @@ model RoomOfTwo of RoomBoots {
 /// delivered on the ring on which they were sent.
 model TotemOfTwo {
   nodes members: 2 of OnTotem {
-    Evs { peers: members, seqnoUnchanged: 6, missCount: 1 },
+    Evs { peers: members, seqnoUnchanged: 6, missCount: 1, reserve: 0 },
     Votequorum { votes: { n: 1 for n in members }, speaking: Synchronised }
   }
   world {
@@ -212,7 +212,7 @@ model RoomRevotes of RoomOfTwo {
 }
 /// A member crashes while messages are in flight.
 model TotemDeployed of TotemCrashes {
-  deployed settings
+  nodes members { Evs { reserve: 64 } }
   refines room: RoomRevotes { 1.observed as 1.observed, 2.observed as 2.observed }
   expect holds, distinct 5_571
 }

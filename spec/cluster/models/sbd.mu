@@ -116,10 +116,7 @@ machine SbdAnnouncements {
   }
   routine announce() {
     for n in members { known[n] := sbdNodesAfter(known[n], { m: m in running for m in members }) }
-    let heard = {
-      n: SbdAnnouncement(runs: n in running, known: if known[n] == {} then None else Some(known[n]))
-      for n in members
-    }
+    let heard = { n: SbdAnnouncement(runs: n in running, known: known[n]) for n in members }
     fenceable := {
       target
       for target in keys(known)

@@ -19,6 +19,7 @@ use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms
 use cluster/models/cibs: promotable, redefined, set, sized, value, withResourceOption
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, labelIn
+use cluster/models/editor: Editor, PromptDisk
 
 /// Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
 /// Only the first `failedPromotions` promotions on the `faulty` nodes fail.
@@ -79,8 +80,8 @@ machine PromptAgents {
   }
 }
 
-stack PromptNode = RoomPort, FragileDisk, Replicator, Leases, Attributes, FenceScheduler, Fencer, Controller, Executor,
-  PromptAgents, Console
+stack PromptNode = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, Attributes, FenceScheduler, Fencer,
+  Controller, Executor, PromptAgents, Console
 
 fn startOrder(first: int, next: int): Order =
   Order(
@@ -124,7 +125,8 @@ fn behindUnrunnableInstance(): Cluster {
 model RevokeBesideRestart {
   nodes members: 2 of PromptNode {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: behindUnrunnableInstance() }
+    Controller { initial: behindUnrunnableInstance(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -145,8 +147,12 @@ fn withOtherAgent(inout given: Cluster) { given.cib.resources[0].type := "Other"
 model NewAgentProbed {
   nodes members: 2 of PromptNode {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: withResourceOption(sized(2), "target-role", value("stopped", None, None)) },
-    Console { base: withOtherAgent(sized(2)) }
+    Controller {
+      initial: withResourceOption(sized(2), "target-role", value("stopped", None, None)),
+      comparesPlans: false
+    },
+    Console { base: withOtherAgent(sized(2)) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -182,9 +188,10 @@ fn needingAttribute(inout given: Cluster) {
 model RestartKeepsAttribute {
   nodes members: 1 of PromptNode {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: needingAttribute(sized(1)) },
+    Controller { initial: needingAttribute(sized(1)), comparesPlans: false },
     PromptAgents { publishes: true },
-    Console { base: needingAttribute(sized(1)) }
+    Console { base: needingAttribute(sized(1)) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -203,8 +210,9 @@ model RestartKeepsAttribute {
 model RefreshedAfterRestartByHand {
   nodes members: 1 of PromptNode {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: sized(1) },
-    Console { base: redefined(sized(1), "a") }
+    Controller { initial: sized(1), comparesPlans: false },
+    Console { base: redefined(sized(1), "a") },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -234,9 +242,13 @@ fn favouringFirst(count: int): Cluster {
 model PromotionBacksOff {
   nodes members: 1 of PromptNode {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: withResourceOption(favouringFirst(1), "target-role", value("stopped", None, None)) },
+    Controller {
+      initial: withResourceOption(favouringFirst(1), "target-role", value("stopped", None, None)),
+      comparesPlans: false
+    },
     PromptAgents { failedPromotions: 3 },
-    Console { base: favouringFirst(1) }
+    Console { base: favouringFirst(1) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

@@ -17,7 +17,6 @@ model SickDiskRules {
     Writer { count: 3 }
   }
   nodes room: 1 of Rooms { splitsRounds: true }
-  deployed settings
   world {
     links stream, notice Gone, one order
     timers early <= 0
@@ -82,6 +81,20 @@ model TwoDisksFail of SickDiskRules {
   sometimes refused: 1.verdict == Refused
   sometimes unconfirmed: 1.verdict == Unconfirmed
   expect holds, distinct 1_477
+}
+
+/// The writer's ring ends while its edit is under way, and the next one has too few disks for it.
+model RepeatedEditFails of SickDiskRules {
+  nodes members { AnyDisk { hangsAt: { 2, 3 } } }
+  world {
+    operator Write at { 1 } <= 1
+    operator DiskChanged(full in { true }, failing in { true }) at { 2 } <= 1
+    operator Part(alone in { 3 }) at room <= 1
+  }
+  always refusedHadNoEffect: 1.verdict == Refused implies forall n in members: n.authors == []
+  sometimes refused: 1.verdict == Refused
+  sometimes unconfirmed: 1.verdict == Unconfirmed
+  expect holds, distinct 1
 }
 
 /// A node is cut off with a change that only its disk has, and that disk is then full for a moment.

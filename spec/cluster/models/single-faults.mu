@@ -9,7 +9,11 @@ use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Mend
 
 /// Three nodes, a resource that may run on each, and fencing.
 model ClusterRules {
-  nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(true, []) } }
+  nodes members: 3 of Controlled {
+    RoomPort { room: 4, quorum: 2 },
+    Controller { initial: cluster(true, []), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
@@ -107,7 +111,11 @@ model ClusterFailing of ClusterRules {
 
 /// An acknowledged grant reaches every later quorate ring, even without fencing.
 model ClusterOrders {
-  nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(false, []) } }
+  nodes members: 3 of Controlled {
+    RoomPort { room: 4, quorum: 2 },
+    Controller { initial: cluster(false, []), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
@@ -135,7 +143,11 @@ model ClusterOrders {
 
 /// A member that missed a change of the CIB receives the result of a failed start before it has the new CIB.
 model ClusterCatchesUp {
-  nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(false, []) } }
+  nodes members: 3 of Controlled {
+    RoomPort { room: 4, quorum: 2 },
+    Controller { initial: cluster(false, []), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone

@@ -32,7 +32,7 @@ machine LateDisk {
     if savedCommit is Some(commit) { emit CommitStateLoaded(commit) }
   }
   on SaveCib(stored) { newCib := Some(stored) }
-  on SaveCommitState(commit) { newCommit := commit }
+  on SaveCommitState(commit) { newCommit := Some(commit) }
   on AwaitSave as question {
     awaited := append(awaited, question)
     // The disk becomes slow with the first edit.
@@ -61,8 +61,8 @@ stack LateDiskWriters = RoomPort, LateDisk, Replicator, Writer
 model SlowSaves {
   nodes members: 2 of LateDiskWriters {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Replicator { checksStorage: true, tracksCommits: true, awaitsSaves: true },
-    Writer { count: 2 }
+    Writer { count: 2 },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

@@ -42,7 +42,6 @@ model ClusterDeep of ClusterStorm {
     Trials { instances: 3, prompt: true }
   }
   nodes room { tellsCompanions: true, splitsRounds: true }
-  deployed settings
   world {
     timers early <= 100
     operator Kill at members

@@ -8,6 +8,7 @@ use cluster/replication: CibStore, Replicator
 use cluster/ticket-members: MemberIntroduced
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Mend
 use cluster/models/cibs: sized
+use cluster/models/editor: PromptDisk
 
 /// An operator's commands.
 signal GiveTicket
@@ -27,11 +28,15 @@ machine TicketOperator {
   }
 }
 
-stack SiteNode = RoomPort, CibStore, Replicator, Leases, Controller, Executor, TicketOperator
+stack SiteNode = RoomPort, CibStore, PromptDisk, Replicator, Leases, Controller, Executor, TicketOperator
 
 /// A member appears beside one node, also while that node is cut off, and may fall silent again.
 model TicketMemberKnown {
-  nodes members: 2 of SiteNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: sized(2) } }
+  nodes members: 2 of SiteNode {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: sized(2), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
@@ -50,7 +55,11 @@ model TicketMemberKnown {
 
 /// One operator ends a standby while another revokes the ticket.
 model TicketsByHand {
-  nodes members: 2 of SiteNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: sized(2) } }
+  nodes members: 2 of SiteNode {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: sized(2), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone

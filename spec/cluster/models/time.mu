@@ -21,6 +21,7 @@ use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
 use cluster/models/cibs: monitored, preferringB, set, sized, value, withOption, withResourceOption
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, Console, Die, Fail, FragileDisk, OperatorRequest, Trials, web
+use cluster/models/editor: Editor, PromptDisk
 
 /// Ten seconds pass on the clock of one node.
 signal Elapse
@@ -55,8 +56,8 @@ machine WallClock {
   }
 }
 
-stack Timed = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials, Console,
-  WallClock
+stack Timed = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console, WallClock
 
 // ---------------------------------------------------------------- date rules
 
@@ -104,7 +105,8 @@ monitor RuleTimes {
 model DatedBan of ClusterGuarantees {
   nodes members: 2 of Timed {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: bannedForAWhile(sized(2)) }
+    Controller { initial: bannedForAWhile(sized(2)), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption, RuleTimes, SoundPlans
@@ -163,7 +165,11 @@ fn locking(count: int, limitMs: int): Cluster {
 
 /// The node that runs `web` shuts down and returns. `web` runs nowhere else meanwhile.
 model LockHolds of ClusterGuarantees {
-  nodes members: 3 of Timed { RoomPort { room: 4, quorum: 2 }, Controller { initial: locking(3, 0) } }
+  nodes members: 3 of Timed {
+    RoomPort { room: 4, quorum: 2 },
+    Controller { initial: locking(3, 0), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     gone after DaemonExited
@@ -179,7 +185,11 @@ model LockHolds of ClusterGuarantees {
 
 /// The node stays down, and the lock expires.
 model LockExpires of ClusterGuarantees {
-  nodes members: 2 of Timed { RoomPort { room: 3, quorum: 1, all: 2 }, Controller { initial: locking(2, 5_000) } }
+  nodes members: 2 of Timed {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: locking(2, 5_000), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     gone after DaemonExited
@@ -210,8 +220,12 @@ model LockEnds of LockExpires {
 model FailureExpires of ClusterGuarantees {
   nodes members: 2 of Timed {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: withResourceOption(monitored(sized(2)), "failure-timeout", value("", None, Some(5_000))) },
-    Trials { endTime: 1_000 }
+    Controller {
+      initial: withResourceOption(monitored(sized(2)), "failure-timeout", value("", None, Some(5_000))),
+      comparesPlans: false
+    },
+    Trials { endTime: 1_000 },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -236,9 +250,11 @@ model SeniorClockAhead of ClusterGuarantees {
   nodes members: 2 of Timed {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller {
-      initial: withResourceOption(monitored(preferringB(sized(2))), "failure-timeout", value("", None, Some(5_000)))
+      initial: withResourceOption(monitored(preferringB(sized(2))), "failure-timeout", value("", None, Some(5_000))),
+      comparesPlans: false
     },
-    Trials { endTime: 1_000 }
+    Trials { endTime: 1_000 },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -270,8 +286,12 @@ monitor RepeatedFailures {
 model ExpiryDuringFencing of ClusterGuarantees {
   nodes members: 2 of Timed {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: withResourceOption(monitored(sized(2)), "failure-timeout", value("", None, Some(5_000))) },
-    Trials { endTime: 1_000, broken: { taskStop } }
+    Controller {
+      initial: withResourceOption(monitored(sized(2)), "failure-timeout", value("", None, Some(5_000))),
+      comparesPlans: false
+    },
+    Trials { endTime: 1_000, broken: { taskStop } },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {

@@ -15,6 +15,7 @@ use policy/cib: Ticket
 use cluster/models/cibs: sized, ticketed
 use cluster/models/world: FragileDisk, Console, Command, OperatorRequest
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill
+use cluster/models/editor: Editor, PromptDisk
 
 fn withReplica(given: Cluster): Cluster = withOpposite(given, "replica")
 fn withOpposite(given: Cluster, name: text): Cluster {
@@ -50,12 +51,16 @@ machine TwoAgents {
   }
 }
 
-stack ReplicaSite = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, TwoAgents,
-  Console
+stack ReplicaSite = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, TwoAgents, Console
 
 /// The ticket is granted and revoked at any time, and the daemon restarts without it.
 model NotOwning {
-  nodes members: 1 of ReplicaSite { RoomPort { room: 2, quorum: 1 }, Controller { initial: withReplica(sized(1)) } }
+  nodes members: 1 of ReplicaSite {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: withReplica(sized(1)), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone

@@ -3,7 +3,8 @@
 
 use totem/types: Ring, Regular, SyncDone
 use cluster/properties: PoweredOff, ResetInTime
-use cluster/messages: ControllerMessage, Cluster, MemberStatus, Announce, Announced, Departing, Serving, Synchronized
+use cluster/messages: noKnowledge, ControllerMessage, Cluster, MemberStatus, Announce, Announced, Departing, Serving,
+  Synchronized
 use cluster/fencer: AwaitReset, ResetOver, SelfFencing
 use cluster/outcomes: emptyHistory
 use cluster/watchdog: Watchdog, WatchdogWitness, ArmWatchdog, WatchdogArmed, FeedWatchdog, DisarmWatchdog
@@ -89,7 +90,7 @@ machine WatchdogPeers {
       absences: {},
       seen: seen - members
     )
-    emit MulticastMessage(payload: StateReport(ring, report: report))
+    emit MulticastMessage(payload: StatusReport(ring, report, knowledge: noKnowledge))
   }
   on Announce(msg) { emit MulticastMessage(payload: msg) }
   on DeliverMessage(payload, from) {
@@ -102,7 +103,7 @@ machine WatchdogPeers {
       )
       _ => emit Announced(msg: payload, from: from)
     }
-    when payload is StateReport(_, _) else "the message is not a status report"
+    when payload is StatusReport(_, _, _) else "the message is not a status report"
     reported := reported + { from }
     if reported == view { emit Serving(quorate: size(view) >= config.quorum) }
   }

@@ -32,8 +32,9 @@ const demoting: Features = Features(promotion: "score", notification: true, chan
 model ReloadAfterDemotion {
   nodes members: 2 of DirectedNode {
     RoomPort { room: 3, quorum: 2, joinsAtStart: false },
-    Controller { initial: clusterWith(demoting, false) },
-    DirectedHost { features: demoting }
+    Controller { initial: clusterWith(demoting, false), comparesPlans: false },
+    DirectedHost { features: demoting },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of DirectedRoom { Director { features: demoting, mishaps: {} } }
   world {

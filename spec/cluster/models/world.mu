@@ -23,6 +23,7 @@ use cluster/revisions: CommitState
 use cluster/models/contracts/agents: EndCall, TakeEffect, isTruthful
 use cluster/models/cibs: cluster, redefined, unmanaged, withOption
 use cluster/models/abstract-ring: Booted, Kill, RoomPort
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 /// Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
 /// dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
@@ -64,7 +65,7 @@ machine FragileDisk {
     emit CibLoaded(stored: latest)
     if latestCommit is Some(commit) { emit CommitStateLoaded(commit) }
   }
-  on SaveCommitState(commit) { latestCommit := commit }
+  on SaveCommitState(commit) { latestCommit := Some(commit) }
   on SaveCib(stored) {
     previous := latest
     latest := Some(stored)
@@ -323,17 +324,17 @@ machine Console {
     let id = size(wishes)
     match wish {
       Replace => replace(config.base with { source: if self == 1 then "first" else "second" })
-      Redefine => emit SubmitRequest(id, order: Configure(cluster: relabelled(), changed: { "web" }))
-      RedefineInMaintenance => emit SubmitRequest(
+      Redefine => emit ChangeCib(id, change: Whole(relabelled(), changed: { "web" }))
+      RedefineInMaintenance => emit ChangeCib(
         id,
-        order: Configure(cluster: withOption(relabelled(), "maintenance-mode", true), changed: { "web" })
+        change: Whole(withOption(relabelled(), "maintenance-mode", true), changed: { "web" })
       )
-      Restore => emit SubmitRequest(id, order: Configure(cluster: config.base, changed: { "web" }))
+      Restore => emit ChangeCib(id, change: Whole(config.base, changed: { "web" }))
       Unmanage => replace(unmanaged(config.base))
       Lenient => replace(withOption(config.base, "start-failure-is-fatal", false))
       Maintain => replace(withOption(config.base, "maintenance-mode", true))
       Resume => replace(config.base)
-      Standby => emit SubmitRequest(id, order: SetStandby(node: self, on: true))
+      Standby => emit ChangeCib(id, change: InStandby(self))
       Shutdown => emit SubmitRequest(id, order: RequestShutdown)
       Cleanup => emit SubmitRequest(id, order: CleanUp(CleanupRequest(resource: Some("web"), refresh: true)))
       Grant => emit SubmitRequest(id, order: SetTicket(ticket: "shop", granted: true, standby: false))
@@ -345,15 +346,15 @@ machine Console {
   /// Each change of parameters has its own label.
   fn relabelled(): Cluster = redefined(config.base, ["a", "b", "c", "d"][size(wishes) - 1])
   routine replace(given: Cluster) {
-    emit SubmitRequest(id: size(wishes), order: Configure(cluster: given, changed: {}))
+    emit ChangeCib(id: size(wishes), change: Whole(given, changed: {}))
   }
   on RequestAnswered(id, done) {
     if done and id > 0 { acknowledged := acknowledged + { wishes[id - 1] } }
   }
 }
 
-stack Controlled = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
-  Console
+stack Controlled = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console
 
 monitor ExecutorRules {
   state {

@@ -11,6 +11,6 @@ mutant DemotesWithoutParameters of Instances on PromotedDeleted {
 
 /// The planner proposes the live migration of a fence device.
 mutant MigratesDevice of Controller on DeviceMoves {
-  change `input.protocol >= deviceMoveProtocol` to `false`
+  change `cib := withoutImpossibleMigrations(cib)` to ``
   caught by nothingRefused
 }

@@ -4,7 +4,7 @@ use cluster/replication: Replicator
 use cluster/models/contracts/controller: UsedChangeUndone
 use cluster/models/commits: AbandonedAtRestart, AbandonedChange, CommittedInPair, CommittedOnOneDisk
 
-/// The newest revision always wins, as in protocol 9.
+/// The newest revision always wins.
 mutant RevivesAbandonedChange of Replicator on AbandonedChange {
   change `outsiders + withAbandonedChanges()` to `outsiders`
   caught by neverRevived
@@ -12,20 +12,20 @@ mutant RevivesAbandonedChange of Replicator on AbandonedChange {
 
 /// A restarted node takes all that it has stored for committed.
 mutant ForgetsCommitState of Replicator on AbandonedAtRestart {
-  change `commitState := Some(commit with { restored: config.awaitsSaves })` to ``
+  change `commitState := Some(commit with { restored: true })` to ``
   caught by neverRevived
 }
 
 /// The revision of the latest quorate ring always wins.
 mutant NeverCommits of Replicator on CommittedOnOneDisk {
-  change `storeCommitState(Some(ownCommitState() with { committed: stored }))` to `if stored.epoch == 0 {
-    storeCommitState(Some(ownCommitState() with { committed: stored })) }`
+  change `storeCommitState(ownCommitState() with { committed: stored })` to `if stored.epoch == 0 {
+    storeCommitState(ownCommitState() with { committed: stored }) }`
   caught by neverReverted
 }
 
 /// A change is acknowledged before all members have recorded its commit.
 mutant AcknowledgesUncommitted of Replicator on CommittedInPair {
-  change `changesConfiguration(order) and awaitsCommit()` to `false`
+  change `order is Revise(_) and awaitsCommit()` to `false`
   caught by committedFirst
 }
 

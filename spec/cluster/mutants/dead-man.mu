@@ -3,9 +3,10 @@
 use cluster/controller: Controller
 use cluster/models/leases: DeadManStopFails, DeadManUnfenceable
 
-/// The node waits for its fencing, as in protocol 9.
+/// The node waits for its fencing.
 mutant DeadManOnlyFences of Controller on DeadManUnfenceable {
-  change `ringProtocol >= deadManProtocol` to `false`
+  change `not deadManFailed
+      and node in fencing` to `false`
   caught by stops
 }
 

@@ -36,7 +36,7 @@ mutant ProbesBeforeDeletion of Controller on MemberRenamed {
 
 /// After a second renaming, nothing waits for the stop under the first name.
 mutant ForgetsFirstName of Controller on MemberRenamedTwice {
-  change `if ringProtocol >= successorsProtocol` to `if false`
+  change `deletions := withLaterSuccessors(deletions, before, replica.cluster.cib)` to ``
   caught by carriedOut
 }
 

@@ -4,7 +4,7 @@ use cluster/controller: Controller
 use cluster/models/failed-plans: DemotesWithoutPlan, LeaseEndsWithoutPlan, PassiveSiteWithoutPlan, PlanAbandonedOnOne,
   PlanAbandonedTwice, PlanFails, PlanFailsOnOne, QuorumLostWithoutPlan, ShutdownWithoutPlan, StopFailsWithoutPlan
 
-/// An error in the planner ends every daemon, as it did up to 0.5.0.
+/// An error in the planner ends every daemon.
 mutant PlanErrorHalts of Controller on PlanFails {
   change `attempt(Computed(planTransition(input)), Thrown)` to `Computed(planTransition(input))`
   caught by breach

@@ -212,6 +212,6 @@ mutant RecoversFailedProbe of Controller on FrozenProbe {
 
 /// A resource that is deleted and configured again is started without the probes that follow a fencing.
 mutant ForgetsDeletedDoubt of Controller on MigrationDeletedAndRestored {
-  change `input.protocol < gateProtocol { return configured }` to `true { return configured }`
+  change `if exists node in work.nodes: node.unclean { return input.doubted }` to `if true { return configured }`
   caught by nothingRefused
 }

@@ -3,8 +3,8 @@
 use cluster/controller: Controller
 use cluster/replication: Replicator
 use cluster/models/life-cycle: RebuiltCluster, SuppliedWithoutNode, OldExports, StoredOldName, StoredOtherIds,
-  Overhauls, RemovedInMaintenance, ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders
-use cluster/models/kept-names: KeptNameListed, RollingUpgrade, UpgradeAtOnce
+  Overhauls, RemovedInMaintenance, ForeignJoiner, ForeignJoinerUnlisted, TwinJoiner, DamagedFolders
+use cluster/models/kept-names: KeptNameListed, KeptNameUnlisted, UpgradeAtOnce
 
 /// A restored export keeps its own ids and names.
 mutant TrustsExport of Replicator on OldExports {
@@ -54,8 +54,8 @@ mutant IgnoresClusterIdentity of Replicator on TwinJoiner {
   caught by ownCibOnly
 }
 
-/// A foreign folder competes on a ring of the earlier protocol.
-mutant OffersForeignRevision of Replicator on ForeignJoinerMixed {
+/// A foreign folder competes on a ring that lacks an introduction.
+mutant OffersForeignRevision of Replicator on ForeignJoinerUnlisted {
   change `unused(self)` to `revision()`
   caught by ownCibOnly
 }
@@ -72,14 +72,14 @@ mutant SuppliesFewerNodes of Replicator on SuppliedWithoutNode {
   caught by keepsListed
 }
 
-/// With a dynamic nodelist, a first CIB gets only the nodes that join, as in protocol 9.
+/// With a dynamic nodelist, a first CIB gets only the nodes that join.
 mutant FoundsWithoutAbsentNodes of Replicator on RebuiltCluster {
-  change `protocol >= foundingProtocol` to `false`
+  change `if revision().ring.seq == 0 then listedRingNodes()` to `if false then listedRingNodes()`
   caught by once
 }
 
-/// The nodes are renamed when the last member of release 0.4.2 leaves, as in release 0.5.0.
-mutant RenamesAfterUpgrade of Replicator on RollingUpgrade {
+/// A ring that lacks an introduction forgets the kept names.
+mutant ForgetsKeptNames of Replicator on KeptNameUnlisted {
   change `if not identifies() then differing` to `if false then differing`
   caught by keepsStoredName
 }
@@ -92,7 +92,7 @@ mutant RenamesEarlierFolder of Replicator on UpgradeAtOnce {
 
 /// A node that has lost its folder brings the nodelist's name back.
 mutant NewcomerRenamesItself of Replicator on UpgradeAtOnce {
-  change `protocol >= keptNamesProtocol` to `false`
+  change `marked := withKept(marked, keptIn(m.file))` to `marked := marked`
   caught by keepsStoredName
 }
 

@@ -64,7 +64,7 @@ mutant MigrationAbortsForReload of Controller on ReloadAfterMigration {
 
 /// The end of a demotion with a reload due aborts the transition.
 mutant DemotionAbortsForReload of Controller on ReloadAfterDemotion {
-  change `gateProtocol then ReplanAfterActions(reason)` to `gateProtocol then ReplanAtOnce(reason)`
+  change `ReplanAfterActions("a demotion has` to `ReplanAtOnce("a demotion has`
   caught by runsToItsEnd
 }
 

@@ -84,7 +84,7 @@ mutant ObeysEarlierSession of RemoteExecutor on RemoteFormerParent {
 
 /// Each half of a pair fences the satellite that follows the other half.
 mutant RemoteFencedWithRival of Controller on RemotePairSplits {
-  change `if input.protocol >= rivalsProtocol { fencingRivalsFirst(steps, input.cluster) }` to ``
+  change `fencingRivalsFirst(steps, input.cluster)` to ``
   caught by untouched
 }
 

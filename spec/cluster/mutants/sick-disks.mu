@@ -1,17 +1,18 @@
 /// Faults in counting the disks that acknowledge a change.
 
 use cluster/replication: Replicator
-use cluster/models/sick-disks: LoneNodeSaves, OneDiskHangs, PairWithSickDisk, QuorumOfDisks, TwoDisksFail
+use cluster/models/sick-disks: LoneNodeSaves, OneDiskHangs, PairWithSickDisk, QuorumOfDisks, RepeatedEditFails,
+  TwoDisksFail
 
-/// Each member's disk has a veto, as in protocol 10.
+/// Each member's disk has a veto.
 mutant WaitsForEveryDisk of Replicator on OneDiskHangs {
-  change `committing and protocol >= diskQuorumProtocol` to `false`
+  change `then isQuorumOf(tally, some)` to `then false`
   caught by acknowledged
 }
 
 /// A change is acknowledged as soon as all members have applied it.
 mutant WaitsForNoDisk of Replicator on QuorumOfDisks {
-  change `countsDisks() and mustBeStored(order)` to `false`
+  change `needsDisks := mustBeStored(order)` to `needsDisks := false`
   caught by neverMissed
 }
 
@@ -33,9 +34,21 @@ mutant ExcusesMajority of Replicator on TwoDisksFail {
   caught by notAcknowledged
 }
 
-/// A ring without quorum commits what its members have stored, as in release 0.6.0.
+/// A ring without quorum commits what its members have stored.
 mutant CommitsWithoutQuorum of Replicator on LoneNodeSaves {
   change `when writable else "nothing is committed without quorum"` to ``
   change `is Some(stored) and writable and` to `is Some(stored) and`
   caught by committedWithQuorum
+}
+
+/// A member confirms an edit that it holds only in memory.
+mutant ConfirmsUnstored of Replicator on OneDiskHangs {
+  change `emit CheckStored(request: one.request)` to `reportStored(one.request, true)`
+  caught by storedByQuorum
+}
+
+/// An edit is called refused, although an earlier ring has applied it.
+mutant RefusesRepeatedEdit of Replicator on RepeatedEditFails {
+  change `not pending[id].repeated)` to `true)`
+  caught by refusedHadNoEffect
 }

@@ -5,7 +5,9 @@ use cluster/models/slow-disk: SlowSaves
 
 /// A revision is reported as stored while its save is in progress.
 mutant ReportsBeforeSave of Replicator on SlowSaves {
-  change `if config.awaitsSaves { awaitRevision() }` to `if false { awaitRevision() }`
+  change `reportedRevision := Some(revision())
+    awaitRevision()` to `reportedRevision := Some(revision())
+    announceStored(revision())`
   caught by committedIsStored
 }
 

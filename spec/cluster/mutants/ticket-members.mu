@@ -5,8 +5,7 @@ use cluster/models/ticket-members: TicketMemberKnown, TicketsByHand
 
 /// Only the nodes that are present when the member appears learn of it.
 mutant MemberToldOnce of Leases on TicketMemberKnown {
-  change `leasesProtocol := protocol
-    reportMembers()` to `leasesProtocol := protocol`
+  change `on ProtocolAgreed { reportMembers() }` to ``
   caught by knownToAll
 }
 

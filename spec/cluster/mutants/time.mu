@@ -59,7 +59,7 @@ mutant TrustsSlowClock of Controller on ExpiryDuringFencing {
   caught by actsOnFailure
 }
 
-/// The result of any node advances the cluster's time, as it did up to 0.5.0.
+/// The result of any node advances the cluster's time.
 mutant AnyClockCounts of Controller on JuniorClockAhead {
   change `or node == senior()` to `or true`
   caught by seniorsTime

@@ -1,12 +1,12 @@
 /// Faults in the dependence on not owning a ticket.
 
 use cluster/controller: Controller
-use cluster/models/opposite-role: OppositeRoleInferred, OppositeRoleMigrates
+use cluster/models/opposite-role: OppositeRole, OppositeRoleMigrates
 use cluster/models/unowned: NotOwning
 
 /// A restarted daemon starts the replica before it has found the service active.
 mutant ReplicaBeforeProbe of Controller on NotOwning {
-  change `afterOpposites(promotingAfterProbes(steps), cib, protocol >= gateProtocol)` to `steps`
+  change `afterOpposites(promotingAfterProbes(steps), cib)` to `steps`
   caught by nothingRefused
 }
 
@@ -17,13 +17,13 @@ mutant HandoverStalls of Controller on NotOwning {
 }
 
 /// The replica starts while an unpromoted instance is stopping.
-mutant ReplicaBesideStop of Controller on OppositeRoleInferred {
+mutant ReplicaBesideStop of Controller on OppositeRole {
   change `then probes + stops` to `then probes`
   caught by nothingRefused
 }
 
 /// The replica migrates at that time.
 mutant MigrationBesideStop of Controller on OppositeRoleMigrates {
-  change `let tasks = if gated` to `let tasks = if false`
+  change `{ taskStart, taskPromote, taskMigrateTo }` to `{ taskStart, taskPromote }`
   caught by nothingRefused
 }

@@ -22,7 +22,7 @@ part of Replicator {
 
   /// `Leases` stores a revocation against nodes that have missed it. If none has, the grant is gone for good.
   fn revocationNeedsSave(order: ClusterRequest): bool =
-    config.awaitsSaves and order is SetTicket(_, false, _) and not ringNodesOf(configuration().cluster) subset replicas
+    order is SetTicket(_, false, _) and not ringNodesOf(configuration().cluster) subset replicas
   routine awaitRevocation(request: RequestKey) {
     unsavedRevocations := append(unsavedRevocations, request)
     emit AwaitSave(owner: "Leases", number: synced.seq)

@@ -2,7 +2,8 @@
 
 use policy/ocf: exitOk, taskAsyncmon, taskMonitor, taskStart
 use cluster/fencer: TargetRuns
-use cluster/messages: Cluster, Drain, Execute, FencedAlive, FencingNeeded, FencingOrdered, MemberStatus, Serving
+use cluster/messages: noKnowledge, Cluster, Drain, Execute, FencedAlive, FencingNeeded, FencingOrdered, MemberStatus,
+  Serving
 use cluster/outcomes: emptyHistory
 use cluster/rejoining: isSurvivor, mustProbeFirst
 use cluster/revisions: Revision
@@ -50,7 +51,7 @@ scenario "half of a pair unfences itself before it fences its peer, and only the
   // The next ring unfences only the node that has returned.
   run Regular(nextRing, { 1, 2 }) at 1
   run Synchronized(fabric(2), {}) at 1
-  run Announced(StateReport(nextRing, newcomer() with { since: 8 }), from: 2) at 1
+  run Announced(StatusReport(nextRing, newcomer() with { since: 8 }, noKnowledge), from: 2) at 1
   settle for 1s
   expect requested(emitted(FencingNeeded)) == { 2: "on" }
   run Announced(Unfenced(2, done: true), from: 2) at 1
@@ -93,7 +94,7 @@ scenario "what happens during the status exchange is part of the first status" o
   expect emitted(TargetRuns) == [] and 1.fenced == {}
   run Announced(StillRunning(firstRing, fencer: 1), from: 2) at 1
   expect emitted(TargetRuns) == [TargetRuns(2)]
-  run Announced(StateReport(firstRing, newcomer() with { fresh: false }), from: 2) at 1
+  run Announced(StatusReport(firstRing, newcomer() with { fresh: false }, noKnowledge), from: 2) at 1
   expect emitted(Serving) == [Serving(quorate: true)] and 1.fencing == {} and emitted(Execute) == []
   run StateSetAside(Revision(firstRing, 1), established: true) at 1
   expect 1.seen[2] == 4

@@ -62,7 +62,7 @@ scenario "an unfencing first asks which devices know the node, and repeats an un
 
 scenario "a fencing overrules an operator's unfencing, and off replaces a reboot" on ScriptedFenceScheduler {
   run Regular(firstRing, { 1 }) at 1
-  run ProtocolAgreed(9) at 1
+  run ProtocolAgreed at 1
   run Serving(quorate: true) at 1
   run FencingOrdered(2, asking("on"), origin: 1) at 1
   run Announced(Fenced(2, done: false, succeeded: {}), from: 1) at 1
@@ -76,13 +76,6 @@ scenario "a fencing overrules an operator's unfencing, and off replaces a reboot
 }
 
 const powerOn: SwitchOn = SwitchOn(fencer: 1, node: 2, timeout: 1_000, unfencing: false)
-
-scenario "a ring of protocol 8 switches on without consent" on ScriptedFenceScheduler {
-  run Regular(firstRing, { 1, 3 }) at 1
-  run ProtocolAgreed(8) at 1
-  run SwitchOnWanted(powerOn, deserted: false) at 1
-  expect emitted(SwitchOnDecided) == [SwitchOnDecided(2, allowed: true)] and emitted(Announce) == []
-}
 
 const lostCall: SwitchOn = powerOn with { fencer: 3, timeout: 60_000 }
 
@@ -157,7 +150,7 @@ scenario "a majority waits out the deadline of a lost node, which counts once" o
 
 scenario "a call of on waits for the ring's status, and is passed on to the next ring" on ScriptedFenceScheduler {
   run Regular(firstRing, { 1, 3 }) at 1
-  run ProtocolAgreed(9) at 1
+  run ProtocolAgreed at 1
   run SwitchOnWanted(powerOn, deserted: false) at 1
   expect emitted(Announce) == []
   run Serving(quorate: true) at 1
@@ -166,10 +159,8 @@ scenario "a call of on waits for the ring's status, and is passed on to the next
   expect emitted(Announce) == []
   run Announced(SwitchOnProposed(firstRing, powerOn with { fencer: 3 }), from: 3) at 1
   run Regular(nextRing, { 1 }) at 1
-  run ProtocolAgreed(9) at 1
+  run ProtocolAgreed at 1
   expect emitted(Announce) == [Announce(SwitchOnsInFlight(nextRing, { powerOn with { fencer: 3 } }))]
-  run ProtocolAgreed(8) at 1
-  expect emitted(Announce) == []
   run SwitchOnFinished(2) at 1
   expect emitted(Announce) == []
 }

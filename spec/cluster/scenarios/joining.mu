@@ -62,11 +62,7 @@ scenario "a home is recorded once the cluster has started, and again when it cha
   expect emitted(SaveHome) == [SaveHome(shop with { keys: {} })]
 }
 
-model CommittingReplicator of ScriptedReplicator {
-  nodes { Replicator { tracksCommits: true } }
-}
-
-scenario "a folder without a home keeps no name if this release has written it" on CommittingReplicator {
+scenario "a folder without a home keeps no name if this release has written it" on ScriptedReplicator {
   run FirstCib(sized(1)) at 1
   run Regular(firstRing, { 1 }) at 1
   run SyncDone(firstRing) at 1
@@ -92,7 +88,7 @@ scenario "two members whose files give them one name are both turned away" on Sc
     ),
     from: 2
   ) at 1
-  run Announced(RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol: 9), from: 2) at 1
+  run Announced(RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol: 11), from: 2) at 1
   settle for 5ms
   expect emitted(TurnedAway) == [TurnedAway(1, NameInUse(2)), TurnedAway(2, NameInUse(1))]
     and emitted(Synchronized) == []

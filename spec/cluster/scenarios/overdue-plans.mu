@@ -7,10 +7,7 @@ use cluster/messages: Grant, SequenceNumber
 use cluster/models/cibs: sized, ticketed
 use cluster/models/scripted: ScriptedController, ScriptedServices, firstRing
 
-model PlainController of ScriptedController {
-  nodes { Controller { survivesFailedPlans: true } }
-}
-model SiteController of PlainController {
+model SiteController of ScriptedController {
   nodes { Controller { initial: ticketed(sized(1), "stop") } }
 }
 
@@ -38,7 +35,7 @@ scenario "a plan becomes urgent when a lease expires" on SiteController {
   expect emitted(AbandonPlan) == [AbandonPlan]
 }
 
-scenario "without tickets, only the successor of a halted daemon abandons a plan" on PlainController {
+scenario "without tickets, only the successor of a halted daemon abandons a plan" on ScriptedController {
   run PlanDelayed(0s, vacating: false, afterHalt: false) at 1
   settle for 60s
   expect emitted(AbandonPlan) == []

@@ -57,7 +57,7 @@ scenario "half of a pair does not raise its revision for an edit without a chang
   run FirstCib(sized(2)) at 1
   run Regular(firstRing, { 1 }) at 1
   run Serving(quorate: true) at 1
-  run SubmitRequest(1, SetStandby(1, on: false)) at 1
+  run SubmitRequest(1, Revise(edit("z", 0, Rewritten("first")))) at 1
   settle for 5ms
   run Regular(nextRing, { 1 }) at 1
   run Serving(quorate: true) at 1
@@ -69,9 +69,7 @@ scenario "half of a pair does not raise its revision for an edit without a chang
     == [Announce(RevisionOffer(nextRing, Revision(firstRing, 1), served: true, protocol: protocolVersion))]
 }
 
-scenario "equal revisions with different texts are synchronised" on ScriptedReplicator with {
-  Replicator { comparesDigests: true }
-} {
+scenario "equal revisions with different texts are synchronised" on ScriptedReplicator {
   run FirstCib(sized(2)) at 1
   run Regular(nextRing, { 1, 2 }) at 1
   run SyncDone(firstRing) at 1
@@ -80,7 +78,7 @@ scenario "equal revisions with different texts are synchronised" on ScriptedRepl
   settle for 2ms
   run Announced(HasDigest(nextRing, "another"), from: 2) at 1
   run Announced(
-    RevisionOffer(nextRing, Revision(firstRing with { seq: 0 }, 0), served: false, protocol: 8),
+    RevisionOffer(nextRing, Revision(firstRing with { seq: 0 }, 0), served: false, protocol: protocolVersion),
     from: 2
   ) at 1
   expect emitted(Announce) == [Announce(CibSync(nextRing, 1.configuration))] and keys(1.digests) == { 1, 2 }
@@ -97,7 +95,7 @@ scenario "the disk is reported when it changes, and the folder remembers its clu
   run StoredChecked(RequestKey(firstRing, asker: 1, id: 1), stored: true) at 1
   expect emitted(Announce) == []
   settle for 2ms
-  expect 1.fullDisks == {}
+  expect 1.sickDisks == {}
   run SaveHome(home) at 1
   crash 1
   restart 1

@@ -15,21 +15,19 @@ use cluster/models/scripted: ScriptedServices, ScriptedSocket, TicketOrdered, fi
 
 fn asking(action: text): Request = Request(name: "b", action, timeout: 60_000, delay: 0, barred: {}, succeeded: {})
 
-scenario "a member of another generation is reported once on each ring" on ScriptedServices {
-  run SyncDone(firstRing) at 1
-  expect emitted(Multicast) == [Multicast(GroupMcast("muster-version", 4, "satellites", 10))]
-    and emitted(Announce) == []
-  run Deliver(GroupMcast("muster-version", 4, "satellites", 10), from: 1) at 1
-  run Deliver(GroupMcast("other", 3, "", 0), from: 1) at 1
-  run Deliver(GroupMcast("muster-version", 4, "", 0), from: 2) at 1
-  expect 1.unable == { 2 } and 1.foreign == {}
-  run Deliver(GroupMcast("muster-version", 3, "", 0), from: 3) at 1
-  expect emitted(Incompatible) == [Incompatible(3, Some(3))]
-  run Deliver(GroupMcast("muster-resources", 0, "", 0), from: 3) at 1
+scenario "a member that is too old is reported once on each ring" on ScriptedServices {
+  run Deliver(GroupMcast("muster-resources-4", 1, "", 0), from: 1) at 1
+  run Announced(RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol: 11), from: 1) at 1
+  expect 1.foreign == {}
+  run Announced(RevisionOffer(firstRing, Revision(firstRing, 0), served: false, protocol: 10), from: 2) at 1
+  expect emitted(Incompatible) == [Incompatible(2, 10)]
+  run Deliver(GroupMcast("muster-resources-3", 1, "", 0), from: 3) at 1
+  expect emitted(Incompatible) == [Incompatible(3, 3)]
+  run Deliver(GroupMcast("muster-resources-3", 1, "", 0), from: 3) at 1
   expect emitted(Incompatible) == []
   run Regular(nextRing, { 1, 3 }) at 1
   run Deliver(GroupMcast("muster-resources", 0, "", 0), from: 3) at 1
-  expect emitted(Incompatible) == [Incompatible(3, None)] and 1.unable == {}
+  expect emitted(Incompatible) == [Incompatible(3, 2)] and keys(1.foreign) == { 3 }
 }
 
 const switchedOff: FenceEvent = FenceEvent(

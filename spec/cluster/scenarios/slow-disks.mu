@@ -4,7 +4,7 @@ use totem/saves: AwaitSave
 use totem/types: Ring
 use votequorum/messages: QuorumChanged, Tally
 use cluster/leases: LeaseExpired
-use cluster/messages: Announce, ControllerMessage, reportIn, RequestAnswered, StateAge, noKnowledge
+use cluster/messages: Announce, ControllerMessage, RequestAnswered, StateAge, noKnowledge
 use cluster/peers: Absence, isClean
 use cluster/replication/storage: isQuorumOf
 use cluster/scenarios/controller-rules: newcomer
@@ -13,13 +13,10 @@ use cluster/models/cibs: bare
 use cluster/models/scripted: ScriptedController, ScriptedReplicator, ScriptedServices, firstRing, nextRing
 
 model SavingController of ScriptedController {
-  nodes { Controller { initial: bare(3), awaitsSaves: true } }
-}
-model SavingReplicator of ScriptedReplicator {
-  nodes { Replicator { tracksCommits: true, awaitsSaves: true } }
+  nodes { Controller { initial: bare(3) } }
 }
 
-fn hasReport(all: list<Announce>): bool = exists one in all: reportIn(one.msg) != None
+fn hasReport(all: list<Announce>): bool = exists one in all: one.msg is StatusReport(_, _, _)
 
 scenario "a ring that lacks a node waits for the save of a newcomer, but not for that of a loss" on SavingController {
   run QuorumChanged(true, { 1, 2 }, 2, 2, 3) at 1
@@ -66,7 +63,7 @@ scenario "a ring without quorum saves nothing, and announces a late quorum when 
   expect emitted(Announce) == [Announce(HasQuorum(true))]
 }
 
-scenario "a revocation that a node has missed is confirmed only when it is saved" on SavingReplicator {
+scenario "a revocation that a node has missed is confirmed only when it is saved" on ScriptedReplicator {
   run FirstCib(bare(2)) at 1
   run Regular(firstRing, { 1 }) at 1
   run Serving(quorate: true) at 1
@@ -86,7 +83,7 @@ const unedited: CommitState = CommitState(
   usedOn: firstRing.seq
 )
 
-scenario "a restarted node may have used its CIB on a later ring, so an uncommitted change is dropped" on SavingReplicator {
+scenario "a restarted node may have used its CIB on a later ring, so an uncommitted change is dropped" on ScriptedReplicator {
   run FirstCib(bare(2)) at 1
   run Regular(firstRing, { 1 }) at 1
   run Serving(quorate: true) at 1
@@ -149,7 +146,7 @@ const weighted: Tally = Tally(votes: { 1: 3, 2: 1, 3: 1 }, total: 5, quorum: 3, 
 const withDevice: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 3, quorum: 2, expected: 3, tieBreaker: Off)
 const tied: Tally = Tally(votes: { 1: 1, 2: 1 }, total: 2, quorum: 2, expected: 2, tieBreaker: Lowest)
 
-scenario "disks count by their nodes' votes" on SavingReplicator {
+scenario "disks count by their nodes' votes" on ScriptedReplicator {
   expect isQuorumOf(weighted, { 1 }) and not isQuorumOf(weighted, { 2, 3 })
   expect isQuorumOf(withDevice, { 2 })
     and not isQuorumOf(withDevice, {})

@@ -7,7 +7,11 @@ use totem/models/evs: RingIds
 use groups/properties: Synchrony, StampOrder, SameVerdict
 
 model Three of RingRules {
-  nodes 3 of Corosync { Evs { peers: nodes }, Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised } }
+  nodes 3 of Corosync {
+    Evs { peers: nodes, reserve: 0 },
+    Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised },
+    ViewFilter { awaitsSaves: false }
+  }
   world {
     links datagram
     crashes <= 1
@@ -28,8 +32,9 @@ fn acts(n: Corosync): bool = n.quorate and not n.syncing and n.current != {}
 /// With two_node, both sides of a split may be quorate. This model has the remaining properties for checking recorded runs.
 model Pair2 of RingRules {
   nodes 2 of Corosync {
-    Evs { peers: nodes },
-    Votequorum { votes: { n: 1 for n in nodes }, twoNode: true, speaking: Synchronised }
+    Evs { peers: nodes, reserve: 0 },
+    Votequorum { votes: { n: 1 for n in nodes }, twoNode: true, speaking: Synchronised },
+    ViewFilter { awaitsSaves: false }
   }
   world {
     links datagram

@@ -164,7 +164,15 @@ stack Clustered = Evs, Totempg, Sync, Cpg, Votequorum, GroupCaller
 /// All faults at once. Packets are small: a message of a group takes more than one, and several of them share one.
 model Clusters of FlowRules {
   nodes 5 of Clustered {
-    Evs { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, failToReceive: 60 },
+    Evs {
+      peers: nodes,
+      token: 1s,
+      tokenRetransmit: 238ms,
+      hold: 180ms,
+      consensus: 1200ms,
+      failToReceive: 60,
+      reserve: 0
+    },
     Totempg { wire: true, netmtu: 350 },
     Sync { services: { 2, 5 } },
     Cpg { enabled: true },

@@ -108,7 +108,7 @@ stack Tellers = Teller
 
 /// Three nodes, one of which is lost and comes back: rings end in the middle of exchanges.
 model Late3 {
-  nodes group: 3 of Apartly { Port { sequencer: 4 }, ViewFilter { enabled: true } }
+  nodes group: 3 of Apartly { Port { sequencer: 4 }, ViewFilter { enabled: true, awaitsSaves: false } }
   nodes sequencer: 1 of Sequencers { votes: { 1: 1, 2: 1, 3: 1 }, enough: 2, teller: Some(5) }
   nodes teller: 1 of Tellers
   world {
@@ -121,7 +121,7 @@ model Late3 {
 }
 /// The partition also heals.
 model Late3Merges {
-  nodes group: 3 of Apartly { Port { sequencer: 4 }, ViewFilter { enabled: true } }
+  nodes group: 3 of Apartly { Port { sequencer: 4 }, ViewFilter { enabled: true, awaitsSaves: false } }
   nodes sequencer: 1 of Sequencers { votes: { 1: 1, 2: 1, 3: 1 }, enough: 2 }
   world {
     links stream
@@ -160,7 +160,7 @@ model Late3Says of Late3Merges {
 
 /// The first of two nodes has quorum alone. The second is partitioned away, returns, and restarts its process.
 model Late2 {
-  nodes group: 2 of Apartly { Port { sequencer: 3 }, ViewFilter { enabled: true } }
+  nodes group: 2 of Apartly { Port { sequencer: 3 }, ViewFilter { enabled: true, awaitsSaves: false } }
   nodes sequencer: 1 of Sequencers { votes: { 1: 2, 2: 1 }, enough: 2 }
   world {
     links stream
@@ -193,7 +193,7 @@ model Late2Resets of Late2 {
 
 /// The second process leaves at any time, and rejoins with its state.
 model Late2Leaves of Late2 {
-  nodes group: 2 of ApartKeeping { Port { sequencer: 3 }, ViewFilter { enabled: true } }
+  nodes group: 2 of ApartKeeping { Port { sequencer: 3 }, ViewFilter { enabled: true, awaitsSaves: false } }
   nodes sequencer: 1 of Sequencers { votes: { 1: 2, 2: 1 }, enough: 2 }
   world {
     operator Reset at { 2 } <= 0

@@ -57,7 +57,7 @@ stack Fencing = Rings, ViewFilter, Survivor, Shooter
 model PairFences {
   nodes 2 of Fencing {
     Rings { enough: 1 },
-    ViewFilter { enabled: true, present: false, uniqueQuorum: false },
+    ViewFilter { enabled: true, present: false, uniqueQuorum: false, awaitsSaves: false },
     Shooter { all: nodes }
   }
   world {
@@ -80,7 +80,7 @@ stack Opening = Rings, ViewFilter
 
 /// Applications open two groups at any time, and leave one, while the network splits and heals. No node has a configured group.
 model Views3Opened {
-  nodes 3 of Opening { Rings { enough: 2 }, ViewFilter { opens: true } }
+  nodes 3 of Opening { Rings { enough: 2 }, ViewFilter { opens: true, awaitsSaves: false } }
   world {
     views Installed, Multicast, Deliver
     partitions <= 1

@@ -141,7 +141,7 @@ stack Surviving = Rings, ViewFilter, Survivor
 
 /// Three nodes split, merge, crash and restart. Two are enough for quorum.
 model Views3 {
-  nodes 3 of Filtered { Rings { enough: 2 }, ViewFilter { enabled: true } }
+  nodes 3 of Filtered { Rings { enough: 2 }, ViewFilter { enabled: true, awaitsSaves: false } }
   world {
     views Installed, Multicast, Deliver
     partitions <= 1
@@ -191,7 +191,7 @@ model Views3Says of Views3 {
 
 /// Processes leave the group, rejoin with their state, and restart.
 model Views3Leave of Views3 {
-  nodes 3 of Keeping { Rings { enough: 2 }, ViewFilter { enabled: true } }
+  nodes 3 of Keeping { Rings { enough: 2 }, ViewFilter { enabled: true, awaitsSaves: false } }
   monitors Synchrony, Lineages, StampOrder
   world {
     crashes <= 0
@@ -206,7 +206,7 @@ model Views3Leave of Views3 {
 
 /// Nodes crash while their processes survive. The processes rejoin with their state after the restart.
 model Views3Survivors of Views3 {
-  nodes 3 of Surviving { Rings { enough: 2 }, ViewFilter { enabled: true, present: false } }
+  nodes 3 of Surviving { Rings { enough: 2 }, ViewFilter { enabled: true, present: false, awaitsSaves: false } }
   monitors Synchrony, Lineages
   world {
     operator Reset at { 2 } <= 1
@@ -245,7 +245,10 @@ fn comesNew(n: ViewFilter): bool = match n.view {
 /// Two of three nodes are participants. One participant and the third node have quorum, but must not install a view.
 stack Bystanders = Rings
 model Views2Of3 {
-  nodes takers: 2 of Filtered { Rings { enough: 2 }, ViewFilter { enabled: true, participants: Some(takers) } }
+  nodes takers: 2 of Filtered {
+    Rings { enough: 2 },
+    ViewFilter { enabled: true, participants: Some(takers), awaitsSaves: false }
+  }
   nodes others: 1 of Bystanders { enough: 2 }
   world {
     views Installed, Multicast, Deliver
@@ -319,7 +322,7 @@ stack Recovering = Rings, ViewFilter, PowerSwitch
 
 /// Eventually all processes are in one view again, or the group is blocked with a reason that needs an administrator.
 model Views3Live {
-  nodes 3 of Recovering { Rings { enough: 2 }, ViewFilter { enabled: true } }
+  nodes 3 of Recovering { Rings { enough: 2 }, ViewFilter { enabled: true, awaitsSaves: false } }
   world {
     views Installed, Multicast, Deliver
     partitions <= 1

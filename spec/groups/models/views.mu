@@ -41,7 +41,7 @@ model Viewed2 {
     Sync { services: { 5 } },
     Votequorum { votes: { 1: 2, 2: 1 }, speaking: Synchronised },
     Views { group: Some("g") },
-    ViewFilter { enabled: true, present: false }
+    ViewFilter { enabled: true, present: false, awaitsSaves: false }
   }
   nodes sequencer: 1 of GroupSequencers { all: { 1, 2 } }
   world {

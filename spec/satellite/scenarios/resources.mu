@@ -8,6 +8,7 @@ use cluster/models/remote: RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrpha
 use cluster/models/remote-fencing: RemoteFencedAgain
 use cluster/models/remote-world: Isolate, Reconnect, Snap
 use cluster/models/world: Command, web
+use cluster/models/editor: ChangeCib
 
 scenario "a satellite's parent dies, and its resource keeps running under another" on RemoteOrphaned {
   settle
@@ -160,7 +161,7 @@ scenario "a satellite's fence device does not answer, and the takeover waits for
 scenario "a satellite in standby hands its resource over" on RemoteLoss {
   settle
   expect ActiveOnce.active == { web: { 1 } }
-  run SubmitRequest(id: -1, order: SetStandby(node: 1, on: true)) at 3
+  run ChangeCib(id: -1, change: InStandby(1)) at 3
   settle
   expect ActiveOnce.active == { web: { 3 } } and not OnSatellite.shot
 }

@@ -6,8 +6,7 @@ use ticket/models/late-messages: LateStorm
 /// Two sites and an arbitrator, with any delay, drifting clocks, and any number of faults and commands. The lease and the drift are those
 /// of `BoundUnderDrift`.
 model TicketDeep of LateStorm {
-  nodes 3 { Ticket { arbitrators: { 3 }, expire: 12s, drift: 4 } }
-  deployed settings
+  nodes 3 { Ticket { arbitrators: { 3 }, expire: 12s, drift: 4, inquires: true } }
   world {
     links datagram, lossy, duplicating <= 100
     clocks timed, tick 1s, drift 1 in 4

@@ -32,7 +32,8 @@ model LeaseClauses {
       timeout: 1s,
       retries: 0,
       acquireAfter: 1s,
-      drift: 1_000_000
+      drift: 1_000_000,
+      inquires: false
     },
     FirstGrant { at: Some(1) }
   }

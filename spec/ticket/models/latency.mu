@@ -31,7 +31,8 @@ model LeaseDelayed {
       retries: 0,
       acquireAfter: 1s,
       drift: 1_000,
-      rounds: 3
+      rounds: 3,
+      inquires: false
     }
   }
   nodes voter: 1 of Tickets {
@@ -41,7 +42,8 @@ model LeaseDelayed {
     expire: 4s,
     renewalFreq: 1s,
     timeout: 9s,
-    acquireAfter: 1s
+    acquireAfter: 1s,
+    inquires: false
   }
   nodes rival: 1 of Rivals
   world {
@@ -102,11 +104,13 @@ model TicketDelayedLossy of TicketDelayed {
 
 /// The two largest searches above, with the deployed settings.
 model LeaseDeployed of LeaseAllFaults {
-  deployed settings
+  nodes owner { Ticket { inquires: true } }
+  nodes voter { inquires: true }
   expect holds, distinct 723_802
 }
 model TicketDeployed of TicketDelayedLossy {
-  deployed settings
+  nodes first { Ticket { inquires: true } }
+  nodes others { inquires: true }
   expect holds, distinct 49_527
 }
 

@@ -19,9 +19,11 @@ model ThreeMembers {
       renewalFreq: 8s,
       timeout: 2s,
       retries: 2,
-      acquireAfter: 2s
+      acquireAfter: 2s,
+      inquires: false
     },
-    MemberHost { first: three }
+    MemberHost { first: three },
+    RegistryMembers { callsRoll: false }
   }
   nodes old: 2 of WholeMember {
     Ticket {
@@ -32,10 +34,12 @@ model ThreeMembers {
       renewalFreq: 8s,
       timeout: 2s,
       retries: 2,
-      acquireAfter: 2s
+      acquireAfter: 2s,
+      inquires: false
     },
     MemberHost { first: three },
-    FirstGrant { grants: false }
+    FirstGrant { grants: false },
+    RegistryMembers { callsRoll: false }
   }
   world {
     links datagram, delay 0s .. 0s
@@ -62,10 +66,12 @@ model MemberStorm of ThreeMembers {
       renewalFreq: 8s,
       timeout: 2s,
       retries: 2,
-      acquireAfter: 2s
+      acquireAfter: 2s,
+      inquires: false
     },
     MemberHost { first: five },
-    FirstGrant { grants: false }
+    FirstGrant { grants: false },
+    RegistryMembers { callsRoll: false }
   }
   world {
     links datagram, lossy <= 10, duplicating <= 5, delay 0s .. 2s

@@ -57,7 +57,7 @@ machine BareLease {
 stack BareMember = BareLease, RegistryMembers, MemberHost
 
 model MemberRules {
-  nodes old: 3 of BareMember { MemberHost { first: three } }
+  nodes old: 3 of BareMember { MemberHost { first: three }, RegistryMembers { callsRoll: false } }
   world {
     links stream, one order
     operator SeekLease at { 1, 2 } <= 3
@@ -75,7 +75,7 @@ model MemberRules {
 
 model WithNewcomers of MemberRules {
   nodes old: 3
-  nodes new: 2 of BareMember { MemberHost { first: five } }
+  nodes new: 2 of BareMember { MemberHost { first: five }, RegistryMembers { callsRoll: false } }
 }
 
 /// A site and an arbitrator are added, and the files are edited in any order. Site 2 may have missed the lease, and

@@ -39,7 +39,8 @@ model TicketForged of TicketRegistry {
       protocol: Registry,
       rounds: 2,
       acquireAfter: 1s,
-      drift: 1_000
+      drift: 1_000,
+      inquires: false
     }
   }
   world {
@@ -79,7 +80,8 @@ model SitesOtherMembers of SitesCut {
     protocol: Registry,
     rounds: 2,
     acquireAfter: 2s,
-    drift: 1_000_000
+    drift: 1_000_000,
+    inquires: false
   }
   world {
     schedule {

@@ -58,7 +58,8 @@ model RegistryMoves of RegistryFailsBack {
       rounds: 2,
       assisted: true,
       reports: true,
-      floating: true
+      floating: true,
+      inquires: false
     },
     Candidacy { floating: true, reportLife: 0s },
     TicketWriter { enabled: true, retry: 1s, nodeRefresh: 2s },

@@ -93,7 +93,8 @@ model RegistryElects {
       drift: 1_000_000,
       rounds: 2,
       assisted: true,
-      reports: true
+      reports: true,
+      inquires: false
     },
     Candidacy { initial: Some(high), renewalFreq: 2s, fresh: 1s, runs: 2 },
     Forwarder { timeout: 1s, retries: 0, follow: 1s },
@@ -114,7 +115,8 @@ model RegistryElects {
       drift: 1_000_000,
       rounds: 2,
       assisted: true,
-      reports: true
+      reports: true,
+      inquires: false
     },
     Candidacy { initial: Some(low), renewalFreq: 2s, fresh: 1s, runs: 2 },
     Forwarder { timeout: 1s, retries: 0, follow: 1s },
@@ -134,7 +136,8 @@ model RegistryElects {
       protocol: Registry,
       drift: 1_000_000,
       rounds: 2,
-      assisted: true
+      assisted: true,
+      inquires: false
     },
     Forwarder { timeout: 1s, retries: 0, follow: 1s }
   }

@@ -18,7 +18,8 @@ model ScriptedRegistry {
     expire: 100s,
     renewalFreq: 50s,
     retries: 2,
-    acquireAfter: 20s
+    acquireAfter: 20s,
+    inquires: false
   }
   nodes others: 2 of Mutes
   world {

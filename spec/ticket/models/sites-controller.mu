@@ -13,6 +13,7 @@ use cluster/models/cibs: sized, ticketed
 use cluster/models/world: FragileDisk, Trials
 use cluster/models/abstract-ring: RoomPort, Rooms
 use ticket/models/sites: SitesKill, CibWrite, CibStopped, ProcessEnds
+use cluster/models/editor: PromptDisk
 
 /// The request `resources-ticket` on a node's control socket.
 machine TicketRequests {
@@ -39,14 +40,15 @@ machine TicketRequests {
   }
 }
 
-stack ControlledSite = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
-  TicketRequests
+stack ControlledSite = RoomPort, FragileDisk, PromptDisk, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, TicketRequests
 
 /// The owner's member gets SIGTERM, and may be killed before or during the handover.
 model SitesController of SitesKill {
   nodes here: 1 of ControlledSite {
     RoomPort { room: 6, quorum: 1 },
-    Controller { initial: ticketed(sized(1), "stop") with { hosts: { 4: 0 } } }
+    Controller { initial: ticketed(sized(1), "stop") with { hosts: { 4: 0 } }, comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   nodes there: 1
   nodes room: 1 of Rooms

@@ -25,7 +25,10 @@ model TicketRecorded {
 }
 
 model MemberRecorded of TicketRecorded {
-  nodes 3 of TicketMember { Ticket { sites: { 1, 2 }, arbitrators: { 3 }, assisted: true } }
+  nodes 3 of TicketMember {
+    Ticket { sites: { 1, 2 }, arbitrators: { 3 }, assisted: true },
+    RegistryMembers { callsRoll: false }
+  }
 }
 
 /// For scenarios: the ticket is not granted yet.

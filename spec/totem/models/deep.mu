@@ -27,7 +27,6 @@ model TotemDeep of RingRules {
   nodes 3 of TalkingFreely {
     Evs { peers: nodes, seqnoUnchanged: 1, missCount: 1, failToReceive: 6, maxMessages: 2, window: 4 }
   }
-  deployed settings
   world {
     links datagram, lossy, duplicating <= 100
     partitions

@@ -8,7 +8,7 @@ use totem/models/evs-order: Talking, Say, ExtendedSynchrony
 
 /// Three members, and one message, in any order.
 model Formed of RingRules {
-  nodes 3 of Talking { Evs { peers: nodes, seqnoUnchanged: 100, missCount: 1 }, Talker { all: nodes } }
+  nodes 3 of Talking { Evs { peers: nodes, seqnoUnchanged: 100, missCount: 1, reserve: 0 }, Talker { all: nodes } }
   world {
     links datagram
     timers early <= 0
@@ -126,7 +126,7 @@ model Formed3Lossy of FormedIdle {
 }
 /// Two messages overtake each other, or one of them or the token is lost.
 model OrderDeployed of Formed3Lossy {
-  deployed settings
+  nodes { Evs { reserve: 64 } }
   world {
     operator Say at { 1, 2 } <= 2
   }

@@ -36,7 +36,7 @@ stack Accusing = Accuser
 stack Hasty = HastyMember
 
 model InterruptedInstall {
-  nodes representative: 1 of Membership { peers: nodes }
+  nodes representative: 1 of Membership { peers: nodes, reserve: 0 }
   nodes hasty: 1 of Hasty
   nodes accuser: 1 of Accusing
   world {

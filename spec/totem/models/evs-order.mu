@@ -120,7 +120,7 @@ stack Talking = Evs, Talker
 
 /// Two members, one message of each, no faults.
 model Order2 of RingRules {
-  nodes 2 of Talking { Evs { peers: nodes, seqnoUnchanged: 0, missCount: 1 }, Talker { all: nodes } }
+  nodes 2 of Talking { Evs { peers: nodes, seqnoUnchanged: 0, missCount: 1, reserve: 0 }, Talker { all: nodes } }
   world {
     links stream
     timers early <= 0
@@ -179,7 +179,7 @@ model Safe2 of Order2 {
 /// Three members with more messages and more faults. The model is for `muster simulate`, since it is too large to search.
 model OrderChaos of RingRules {
   nodes 3 of Talking {
-    Evs { peers: nodes, seqnoUnchanged: 1, missCount: 1, failToReceive: 6, maxMessages: 2, window: 4 },
+    Evs { peers: nodes, seqnoUnchanged: 1, missCount: 1, failToReceive: 6, maxMessages: 2, window: 4, reserve: 0 },
     Talker { all: nodes }
   }
   world {
@@ -216,7 +216,7 @@ stack TalkingLate = Evs, LateTalker
 
 /// A message that is queued at the end of the synchronisation is sent on the same ring.
 model OrderAfterSync of RingRules {
-  nodes 1 of TalkingLate { Evs { peers: nodes, seqnoUnchanged: 0 } }
+  nodes 1 of TalkingLate { Evs { peers: nodes, seqnoUnchanged: 0, reserve: 0 } }
   world {
     links stream
     timers early <= 0

@@ -34,7 +34,7 @@ stack Resending = Resender
 
 /// The token timeout may expire while a message of the recovery is on its way.
 model LateOldMessage {
-  nodes tested: 1 of Membership { peers: nodes }
+  nodes tested: 1 of Membership { peers: nodes, reserve: 0 }
   nodes resender: 1 of Resending
   world {
     links fifo

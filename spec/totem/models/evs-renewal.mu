@@ -13,7 +13,10 @@ fn countersFit(n: Evs): bool = match ringToken(n) {
 
 /// The token's hops reach the limit, while a message may be anywhere on its way.
 model RenewsByHops of RingRules {
-  nodes 2 of Talking { Evs { peers: nodes, seqnoUnchanged: 100, missCount: 1, renewAt: 14 }, Talker { all: nodes } }
+  nodes 2 of Talking {
+    Evs { peers: nodes, seqnoUnchanged: 100, missCount: 1, renewAt: 14, reserve: 0 },
+    Talker { all: nodes }
+  }
   world {
     links stream
     timers early <= 0
@@ -43,7 +46,10 @@ stack Flooding = Evs, Talker, Flooder
 
 /// The sequence numbers reach the limit before the hops do.
 model RenewsByMessages of RenewsByHops {
-  nodes 2 of Flooding { Evs { peers: nodes, seqnoUnchanged: 100, maxMessages: 8, renewAt: 14 }, Talker { all: nodes } }
+  nodes 2 of Flooding {
+    Evs { peers: nodes, seqnoUnchanged: 100, maxMessages: 8, renewAt: 14, reserve: 0 },
+    Talker { all: nodes }
+  }
   world {
     operator Say at any node <= 0
     operator Flood at 2 <= 1

@@ -29,7 +29,8 @@ model Forms2 of RingRules {
       join: 1s,
       tokenRetransmit: 2s,
       token: 5s,
-      consensus: 8s
+      consensus: 8s,
+      reserve: 0
     },
     Talker { all: nodes }
   }
@@ -123,7 +124,6 @@ model ReformsDeployed of Reforms2Killed {
     },
     Talker { all: nodes }
   }
-  deployed settings
   always fewRings: forall n in nodes: n.highestRingSeq <= 170
   expect holds, distinct 73_805
 }

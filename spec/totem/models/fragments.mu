@@ -45,7 +45,8 @@ model FragmentsLossy of Forms2 {
       join: 1s,
       tokenRetransmit: 2s,
       token: 5s,
-      consensus: 8s
+      consensus: 8s,
+      reserve: 0
     },
     Totempg { wire: true, netmtu: 198 }
   }

@@ -116,7 +116,7 @@ stack Lagging = Evs, Totempg, Sync, Votequorum, Runtime
 /// A node's plan ends at any point while the ring forms. Its messages for one ring may fall into the next.
 model Lagging2 {
   nodes 2 of Lagging {
-    Evs { peers: nodes, seqnoUnchanged: 0 },
+    Evs { peers: nodes, seqnoUnchanged: 0, reserve: 0 },
     Totempg { queues: true },
     Runtime { plansAtStart: { 2 } },
     Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised }
@@ -147,7 +147,8 @@ model StalledNode {
       join: 1s,
       tokenRetransmit: 2s,
       token: 3s,
-      consensus: 2s
+      consensus: 2s,
+      reserve: 0
     },
     Totempg { queues: true, stallLimit: 2s }
   }

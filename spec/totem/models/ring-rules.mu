@@ -75,7 +75,7 @@ stack Membership = Evs
 
 /// The base of all ring models. Its invariants apply to any number of nodes and any stack above the ring.
 model RingRules {
-  nodes 2 of Membership { peers: nodes }
+  nodes 2 of Membership { peers: nodes, reserve: 0 }
   always recoveredFirst: forall a, b in alive: recoveredFirst(a, b)
   always storesOneRing: forall n in alive: storesOneRing(n)
   always takesTurns: forall n in alive: takesTurns(n)

@@ -12,7 +12,7 @@ machine Mute {}
 stack Mutes = Mute
 
 model ScriptedRepresentative {
-  nodes tested: 1 of Membership { peers: nodes }
+  nodes tested: 1 of Membership { peers: nodes, reserve: 0 }
   nodes others: 2 of Mutes
   world {
     links datagram
@@ -21,7 +21,7 @@ model ScriptedRepresentative {
 
 model ScriptedMember {
   nodes first: 1 of Mutes
-  nodes tested: 1 of Membership { peers: nodes }
+  nodes tested: 1 of Membership { peers: nodes, reserve: 0 }
   nodes last: 1 of Mutes
   world {
     links datagram
@@ -30,7 +30,15 @@ model ScriptedMember {
 
 /// The scenario lets a ring form, and then takes the place of two members.
 model ScriptedRing {
-  nodes 3 of Membership { peers: nodes, window: 10, maxMessages: 4, missCount: 2, seqnoUnchanged: 5, failToReceive: 4 }
+  nodes 3 of Membership {
+    peers: nodes,
+    window: 10,
+    maxMessages: 4,
+    missCount: 2,
+    seqnoUnchanged: 5,
+    failToReceive: 4,
+    reserve: 0
+  }
   world {
     links datagram
   }

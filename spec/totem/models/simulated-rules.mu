@@ -37,7 +37,7 @@ fn parted(before: map<Node, set<Node>>, now: map<Node, set<Node>>, a: Node, b: N
 /// One link is cut in one direction. A ring whose members are all connected must not split, even if a node outside it lists one of
 /// them as failed. There is only one cut, so the connectivity does not change while it lasts.
 model OneCut of Reboots {
-  nodes 4 of Membership { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms }
+  nodes 4 of Membership { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, reserve: 0 }
   world {
     clocks running, every 20s .. 30s, tells Tick
     reboots <= 0
@@ -65,7 +65,7 @@ monitor Notice {
 }
 
 model Deaths of Reboots {
-  nodes 4 of Membership { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms }
+  nodes 4 of Membership { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, reserve: 0 }
   world { reboots <= 0  crashes <= 8  restarts }
   monitors RingIds, Notice
 }
@@ -110,7 +110,8 @@ model Asks of Drizzle {
       consensus: 3600ms,
       seqnoUnchanged: 0,
       missCount: 2,
-      cancelHoldOnRetransmit: true
+      cancelHoldOnRetransmit: true,
+      reserve: 0
     }
   }
   world {

@@ -204,7 +204,15 @@ stack Chatting = Evs, Chatter
 /// All kinds of fault occur, often before the cluster has recovered from the previous one.
 model Storm of FlowRules {
   nodes 4 of Chatting {
-    Evs { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, failToReceive: 60 }
+    Evs {
+      peers: nodes,
+      token: 1s,
+      tokenRetransmit: 238ms,
+      hold: 180ms,
+      consensus: 1200ms,
+      failToReceive: 60,
+      reserve: 0
+    }
   }
   world {
     links datagram, lossy <= 300, duplicating <= 100, delay 0s .. 5ms

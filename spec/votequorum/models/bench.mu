@@ -85,7 +85,7 @@ fn memberships(): set<set<Node>> = { { 1 }, { 1, 2 }, { 1, 2, 3 } }
 
 /// For scenarios, which also change votes and register devices.
 model FirstOfThree {
-  nodes 1 of VoteBenches { Votequorum { votes: { 1: 1, 2: 1, 3: 1 } } }
+  nodes 1 of VoteBenches { Votequorum { votes: { 1: 1, 2: 1, 3: 1 }, speaking: AtOnce } }
 }
 
 /// Node 1 of three is quorate on exactly the rings that have another member.

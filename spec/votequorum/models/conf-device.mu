@@ -103,7 +103,8 @@ model DeviceConf {
     Votequorum {
       votes: { n: 1 for n in members },
       device: Some(Device(votes: None, timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
+      steadyDevice: true,
+      speaking: AtOnce
     }
   }
   nodes arbiter: 1 of Arbiters
@@ -195,7 +196,8 @@ model DeviceOptions {
     Votequorum {
       votes: { n: 1 for n in members },
       device: Some(Device(votes: None, timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
+      steadyDevice: true,
+      speaking: AtOnce
     }
   }
   nodes arbiter: 1 of Arbiters

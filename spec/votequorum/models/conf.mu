@@ -23,7 +23,7 @@ monitor Formed {
 
 /// At most one partition is quorate, under any faults.
 model Uniqueness {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 3 of Voting { votes: { n: 1 for n in nodes }, speaking: AtOnce }
   world {
     views Regular, Multicast, Deliver
     partitions <= 1
@@ -65,7 +65,7 @@ model Conf of Uniqueness {
 
 /// The properties of options that need no history: they concern the whole cluster, and the cluster after one crash.
 model Options {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 3 of Voting { votes: { n: 1 for n in nodes }, speaking: AtOnce }
   world {
     views Regular, Multicast, Deliver
     crashes <= 1

@@ -14,7 +14,6 @@ model QuorumDeep of Uniqueness {
   nodes 5 of Advised {
     Votequorum { votes: { n: 1 for n in nodes }, waitForAll: Some(true), expectedVotesTracking: true }
   }
-  deployed settings
   world {
     partitions
     crashes

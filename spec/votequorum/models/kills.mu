@@ -61,7 +61,10 @@ monitor TrackedVotes {
 
 /// Two nodes start, and either is killed at any time.
 model VotersKilled {
-  nodes voters: 2 of SequencedVoters { VoterPort { sequencer: 3 }, Votequorum { votes: { n: 1 for n in voters } } }
+  nodes voters: 2 of SequencedVoters {
+    VoterPort { sequencer: 3 },
+    Votequorum { votes: { n: 1 for n in voters }, speaking: AtOnce }
+  }
   nodes sequencer: 1 of VoteSequencers
   world {
     links stream, notice VoterLost

@@ -10,7 +10,7 @@ use votequorum/models/conf: Conf, Uniqueness, Voting, Formed
 
 /// Nodes boot, stop and restart in a network without partitions.
 model Together {
-  nodes 2 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 2 of Voting { votes: { n: 1 for n in nodes }, speaking: AtOnce }
   world {
     views Regular, Multicast, Deliver
     crashes <= 0
@@ -88,7 +88,13 @@ model Tracking of Uniqueness {
 }
 /// corosync 3.1 does not persist the tracked value, which here is one that an operator has set.
 model TrackingOfCorosync of Tracking {
-  nodes 2 of Voting { votes: { 1: 2, 2: 1 }, expectedVotesTracking: true, waitForAll: Some(true), promises: Corosync31 }
+  nodes 2 of Voting {
+    votes: { 1: 2, 2: 1 },
+    expectedVotesTracking: true,
+    waitForAll: Some(true),
+    promises: Corosync31,
+    speaking: AtOnce
+  }
   world {
     operator SetExpectedVotes(expected in 4 .. 4) at any node <= 1
   }

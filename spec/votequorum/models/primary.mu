@@ -53,7 +53,7 @@ monitor Carried {
 // ---------------------------------------------------------------- a majority
 
 model Primary3 {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 3 of Voting { votes: { n: 1 for n in nodes }, speaking: AtOnce }
   world {
     views Regular, Multicast, Deliver
     partitions <= 2

@@ -4,7 +4,7 @@ use totem/types: Regular, Multicast, Deliver
 use votequorum/models/conf: Voting
 
 model Nodes3 {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 3 of Voting { votes: { n: 1 for n in nodes }, speaking: AtOnce }
   world {
     views Regular, Multicast, Deliver
     restarts

@@ -167,7 +167,8 @@ function operatorCommands(nodes: number, at: string, limit: number): readonly st
 }
 
 function settingsOf(quorum: QuorumConf, ids: readonly NodeId[]): string[] {
-  const settings: string[] = []
+  // These models have an abstract membership without `Sync`.
+  const settings: string[] = ['speaking: AtOnce']
   if (quorum.expectedVotes !== undefined) settings.push(`expectedVotes: Some(${quorum.expectedVotes})`)
   if (quorum.twoNode) settings.push('twoNode: true')
   if (quorum.waitForAll !== undefined) settings.push(`waitForAll: Some(${quorum.waitForAll})`)

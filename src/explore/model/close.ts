@@ -30,7 +30,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
         const given: Record<string, unknown> = {}
         for (const { name, value } of group.configs.get(machine.name) ?? [])
           given[name] = evaluate(value, configuring(program, ids), model.file)
-        const made = machine.configure(self, given, model.isDeployed)
+        const made = machine.configure(self, given)
         if ('refused' in made) refused.push(...made.refused.map(why => `node ${self}, ${machine.name}: ${why}`))
         return { self, config: 'config' in made ? made.config : {} }
       })

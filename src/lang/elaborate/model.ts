@@ -159,7 +159,6 @@ export function elaborateModel(
     span: decl.span,
     doc: decl.doc,
     groups,
-    ...(last('deployed').length > 0 && { isDeployed: true }),
     monitors,
     world,
     properties,

@@ -101,18 +101,17 @@ function configureOf(machine: TMachine, scope: Scope): AnyMachine['configure'] {
     const run = compile(expr, scope)
     return (x: Given<Values>) => run(statelessFrame(x.self, x.config, machine))
   }
-  const compiled = (kind: 'initial' | 'deployed'): Settings<Values>['defaults'] =>
-    Object.fromEntries(machine.config.flatMap(({ name, [kind]: expr }) => (expr ? [[name, compileSetting(expr)]] : [])))
   const settings: Settings<Values> = {
     fields: describe(machine).config,
-    defaults: compiled('initial'),
-    deployed: compiled('deployed'),
+    defaults: Object.fromEntries(
+      machine.config.flatMap(({ name, initial }) => (initial ? [[name, compileSetting(initial)]] : [])),
+    ),
     requires: machine.requires.map(one => {
       const holds = compileSetting(one.condition)
       return { holds: x => holds(x) === true, reason: one.reason }
     }),
   }
-  return (self, given, deployed) => configure(settings, self, given, deployed)
+  return (self, given) => configure(settings, self, given)
 }
 
 function freshOf(machine: TMachine, scope: Scope): (context: Context<Values>) => Values {

@@ -13,8 +13,6 @@ export interface Disk {
   readonly failure: () => string | undefined
   /** Whether the last write has taken `slowDiskMs`, or the present one does. */
   readonly isSlow: () => boolean
-  /** Whether a state that is larger by this size could be saved now. No space is set aside for it. */
-  readonly hasSpaceFor: (bytes: number) => boolean
   /** The listener is called when `isFull`, `failure` or `isSlow` changes. */
   readonly watch: (listener: () => void) => void
   /**
@@ -176,7 +174,6 @@ export function backgroundSaves(
       isFull: store.disk.isFull,
       failure: () => failure,
       isSlow: () => isSlow,
-      hasSpaceFor: bytes => failure === undefined && store.disk.hasSpaceFor(bytes),
       watch: listener => void listeners.push(listener),
       whenSaved: (answer, machine) => {
         if (waiting.push({ version: changedIn.get(machine) ?? 0, machine, answer }) <= maxWaiting) answerWaiters()

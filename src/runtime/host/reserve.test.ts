@@ -180,15 +180,10 @@ describe.runIf(canMount && process.geteuid?.() === 0).each([
     expect(valuesIn(realFiles, folder)).toEqual([2, noise(3, 100).value])
 
     const { save, disk, checkDisk, kept } = open(realFiles, folder)
-    expect([kept.incarnation, disk.isFull(), disk.hasSpaceFor(100), disk.hasSpaceFor(100_000)]).toEqual([
-      3,
-      true,
-      true,
-      false,
-    ])
+    expect([kept.incarnation, disk.isFull()]).toEqual([3, true])
     save(stateOf(3, large))
     expect(checkDisk()).toBe(false)
-    expect([disk.isFull(), disk.isComplete(), disk.hasSpaceFor(100)]).toEqual([true, false, false])
+    expect([disk.isFull(), disk.isComplete()]).toEqual([true, false])
     free()
     expect(checkDisk()).toBe(true)
     save(stateOf(3, large))

@@ -48,8 +48,6 @@ interface DiskSpace {
   readonly isFull: () => boolean
   /** Whether the last save has included this machine, or all. */
   readonly isComplete: (machine?: string) => boolean
-  /** Whether a state that is larger by this size could be saved now. */
-  readonly hasSpaceFor: (bytes: number) => boolean
 }
 
 /** The file is intact, but its state does not match the types of the current spec. */
@@ -191,8 +189,6 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
     disk: {
       isFull: () => full,
       isComplete: (machine = options.deferrable) => complete || machine !== options.deferrable,
-      hasSpaceFor: bytes =>
-        (complete && reserve.used() + bytes <= deferrableShare * reserve.capacity()) || hasFreeSpace(bytes),
     },
   }
 }

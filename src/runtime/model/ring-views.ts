@@ -20,7 +20,8 @@ export interface ViewSignals {
 
 /** A model with `views` assumes a membership under its stack. On real nodes that is the ring of `spec/totem/evs.mu`. */
 export function ringNode(self: NodeId, ids: readonly NodeId[]): Node {
-  const made = Evs.configure(self, { peers: setOf(ids) })
+  // This host saves each step before its effects, so nothing has to be reserved.
+  const made = Evs.configure(self, { peers: setOf(ids), reserve: 0 })
   if ('refused' in made) throw new TypeError(made.refused.join('; '))
   return { self, stack: { name: 'Ring', machines: [Evs] }, contexts: [{ self, config: made.config }] }
 }

@@ -233,6 +233,7 @@ export class Incarnation {
   #observe(step: NodeStep): void {
     const { views, gone } = this.#model.closed.world
     this.#app.observe(step)
+    for (const answer of savesEnded(this.host.node, step)) this.notify(answer)
     if (views) for (const signal of signalsToRing(views, step)) setImmediate(() => this.ring?.sendSignal(signal))
     if (gone && emits(step, gone.name)) this.#leave()
   }
@@ -268,6 +269,15 @@ export class Incarnation {
     this.#witness?.close()
     this.#settle(this.#network.close().then(() => why && Promise.reject(why)))
   }
+}
+
+/** Answers the library's machines that wait for a save (`spec/totem/saves.mu`). This host saves each step before its effects. */
+function savesEnded({ stack }: Node, { effects }: NodeStep): Named[] {
+  return effects.flatMap(({ machine, effect }) =>
+    effect.kind === 'emit' && effect.signal.kind === 'AwaitSave' && stack.machines[machine]?.module.startsWith('muster/')
+      ? [rec({ ...effect.signal, kind: 'SaveEnded', stored: true })]
+      : [],
+  )
 }
 
 /** Converts the durable state of an earlier spec, as JSON by machine and field, to that of the current spec. */

@@ -1,12 +1,11 @@
-import { asDeployed } from '../../core/deployed.ts'
 import type { Node } from '../../core/stack.ts'
 
-/** Configures a ring node for a daemon: with the `deployed` settings of its specs, and a queue of deliveries if a thread plans beside it. */
+/** Configures a ring node for a daemon: with a queue of deliveries if a thread plans beside it. */
 export function withBackgroundWork(node: Node): Node {
   const names = node.stack.machines.map(one => one.name)
   const queues = names.includes('Controller')
   const contexts = node.contexts.map((context, i) =>
     names[i] === 'Totempg' ? { ...context, config: { ...(context.config as object), queues } } : context,
   )
-  return asDeployed({ ...node, contexts })
+  return { ...node, contexts }
 }

@@ -1,6 +1,5 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Configuration } from '../../../gen/cluster/messages.ts'
-import { failCountProtocol } from '../../../gen/cluster/versions.ts'
 import { rec } from '../../core/value.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
@@ -87,12 +86,10 @@ export function withTools(
   }
 
   async function setFailCount(name: string, entry: Parameters<LiveCluster['setFailCount']>[1]): Promise<void> {
-    const { members, ringProtocol } = controller()
+    const { members } = controller()
     const id = members.items.find(one => nameIn(cluster(), one) === name)
-    const way = 'use crm_resource --cleanup or --fail'
-    if (id === undefined) throw new ToolError(exit.unimplemented, `${name} is no member of the ring: ${way}`)
-    if (ringProtocol < failCountProtocol)
-      throw new ToolError(exit.unimplemented, `setting a fail count needs this release on every member: ${way}`)
+    if (id === undefined)
+      throw new ToolError(exit.unimplemented, `${name} is no member of the ring: use crm_resource --cleanup or --fail`)
     checked(await order('SetFailCount', { node: id, entry: rec({ ...entry, last: null, reason: '' }) }))
   }
 

@@ -8,7 +8,6 @@ import {
   withOfflineUpdates,
 } from '../../../gen/cluster/attributes.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
-import { offlineAttributesProtocol, revealProtocol } from '../../../gen/cluster/versions.ts'
 import { tags } from '../../../gen/tags.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -110,7 +109,6 @@ export function attributeRequests(
 
   /** Gives the scheduler the true values of the masked attributes that this CIB reads: those of one node, or of all. */
   function reveal(next: Cluster, only?: NodeId): void {
-    if ((machineState(node, state(), 'Replicator')?.protocol ?? 0) < revealProtocol) return
     for (const [target, attributes] of tableOf(node, state()) ?? [])
       for (const [name, { current, written }] of (only ?? target) === target ? attributes : [])
         for (const held of new Set([current, written])) {
@@ -122,9 +120,7 @@ export function attributeRequests(
   }
 
   const keepsOffline = (target: NodeId): boolean =>
-    !tableOf(node, state())?.has(target) &&
-    !entryIn(cluster(), target)?.peer?.member &&
-    (machineState(node, state(), 'Replicator')?.protocol ?? 0) >= offlineAttributesProtocol
+    !tableOf(node, state())?.has(target) && !entryIn(cluster(), target)?.peer?.member
 
   async function set(request: Update): Promise<Json> {
     const { name, dampen = null } = request

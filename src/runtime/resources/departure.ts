@@ -24,10 +24,10 @@ export function departureRecorder(
   }
 
   function record(): void {
-    const { replica, inherited, roles, ringProtocol } = controller()
+    const { replica, inherited, roles } = controller()
     const unprobed = setOf([...inherited].map(([job]) => job.name))
     const shown = departureOf(replica.cluster.cib, here(), unprobed)
-    const departure = withRememberedRoles(shown, replica.cluster, here(), roles, ringProtocol)
+    const departure = withRememberedRoles(shown, replica.cluster, here(), roles)
     for (const ticket of departure.activeHere)
       log(
         'ticket',

@@ -1,6 +1,5 @@
 import { alsoAnswers } from '../../../gen/cluster/fence-events.ts'
 import type { DateEvent, FenceAnswer, FenceOutcome } from '../../../gen/cluster/fence-history.ts'
-import { unfencingProtocol } from '../../../gen/cluster/versions.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
@@ -63,11 +62,6 @@ export function fenceRequests(
     const ids = cluster().hosts.keys
     const target = ids.find(id => nameIn(cluster(), id) === name) ?? ids.find(id => String(id) === name)
     if (target === undefined) return { error: `there is no node ${printable(name)}` }
-    const protocol = machineState(node, state(), 'Replicator')?.protocol ?? 0
-    if ((action === 'on' || delay < 0) && protocol < unfencingProtocol)
-      return {
-        error: `${action === 'on' ? 'unfencing by command' : 'a delay of -1'} needs this release on every member`,
-      }
     if (delay > 0 && (await watchHistory(target, action)(delay * 1000))) return { done: true }
     for (let earlier = open.get(target); earlier; earlier = open.get(target)) {
       if (alsoAnswers(earlier.action, action)) return earlier.answer

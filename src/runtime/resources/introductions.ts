@@ -2,7 +2,6 @@ import { misnamed, type NodelistFile, type Rejection, renamedWhileActive } from 
 import { mappingOf, type StateSetAside } from '../../../gen/cluster/messages.ts'
 import type { NodesCorrected, TurnedAway } from '../../../gen/cluster/replication/introductions.ts'
 import { rosterOf } from '../../../gen/cluster/roster.ts'
-import { identityProtocol } from '../../../gen/cluster/versions.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -75,7 +74,7 @@ export function wantedCibNotes(node: Node, state: NodeState): string[] {
   })
   return [
     `Nothing is started, stopped or fenced: ${causes.join('; ') || 'the members have the states of different clusters'}. ` +
-      `Start a node that has this cluster's CIB, or ${replicator.protocol < identityProtocol ? 'upgrade all members and ' : ''}load the right one with muster cib replace FILE --force`,
+      `Start a node that has this cluster's CIB, or load the right one with muster cib replace FILE --force`,
   ]
 }
 

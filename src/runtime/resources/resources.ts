@@ -78,7 +78,7 @@ interface ResourcesOptions extends RequestsOptions {
   readonly folder: string
   /** The number of earlier starts, according to the stored state. */
   readonly starts?: number
-  /** Needed if the machine `Replicator` has `checksStorage`. */
+  /** Without it, no change of the CIB is acknowledged. */
   readonly disk?: Disk
   /** Ends the daemon. */
   readonly stop: () => void
@@ -125,7 +125,7 @@ export function createResources(options: ResourcesOptions): Resources {
     { self: node.self, controller, order: requests.order, forget: inherited.forget },
     context,
   )
-  const guards = safeguards(context, () => controller().ringProtocol)
+  const guards = safeguards(context)
   const plans = failedPlans(controller, log)
   const sbd = sbdNodes(records, context, {
     setOwn: attributes.setOwn,

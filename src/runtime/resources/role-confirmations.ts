@@ -6,7 +6,6 @@ import {
   objectionTo,
 } from '../../../gen/cluster/gate/confirmation.ts'
 import type { RoleConfirmation } from '../../../gen/cluster/messages.ts'
-import { rolesProtocol } from '../../../gen/cluster/versions.ts'
 import { started, stopped } from '../../../gen/policy/state.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
@@ -45,8 +44,7 @@ export function roleConfirmations(
   const open = new Set<OpenConfirmation>()
 
   async function confirm(request: ConfirmRequest): Promise<Json> {
-    const { ringProtocol, roles } = controller()
-    if (ringProtocol < rolesProtocol) return { error: 'confirming a role needs this release on every member' }
+    const { roles } = controller()
     const ids = cluster().hosts.keys
     const node = ids.find(id => nameIn(cluster(), id) === request.node) ?? ids.find(id => String(id) === request.node)
     if (node === undefined) return { error: `there is no node ${request.node}` }

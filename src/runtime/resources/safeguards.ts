@@ -1,15 +1,9 @@
 import { match } from 'ts-pattern'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import {
-  holdersOfTicket,
-  type RolesDropped,
-  unprovenHolders,
-  unprovenRoles,
-} from '../../../gen/cluster/gate/unproven.ts'
+import { holdersOfTicket, unprovenHolders, unprovenRoles } from '../../../gen/cluster/gate/unproven.ts'
 import type { ActivationRefused, Refusal, TicketHeldBack } from '../../../gen/cluster/gate.ts'
 import type { Cluster, PlansDiffer } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
-import { rolesProtocol } from '../../../gen/cluster/versions.ts'
 import { taskPromote, taskStart } from '../../../gen/policy/ocf.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
@@ -24,23 +18,14 @@ import { abridgedList } from './remote/dispatch.ts'
 const maxNotes = 10
 
 /** Logs and counts what the controller's checks of its own plans have found: refusals of the gate, and differing digests. */
-export function safeguards(
-  { cluster, log }: ResourceContext,
-  protocol: () => number,
-): Listener & { readonly metrics: () => string } {
+export function safeguards({ cluster, log }: ResourceContext): Listener & { readonly metrics: () => string } {
   let [refusals, mismatches] = [0, 0]
   const handlers: Readonly<Record<string, (signal: Named) => void>> = {
     ActivationRefused: signal => {
       refusals++
-      log('gate', `the gate ${refusalText(cluster(), signal as ActivationRefused, protocol())}`, 'error')
+      log('gate', `the gate ${refusalText(cluster(), signal as ActivationRefused)}`, 'error')
     },
     TicketHeldBack: signal => log('gate', `the gate ${heldBackText(cluster(), signal as TicketHeldBack)}`, 'error'),
-    RolesDropped: signal => {
-      const { resource, nodes } = signal as RolesDropped
-      const names = abridgedList(nodes.items.map(id => nameIn(cluster(), id)))
-      const finding = `a member runs an earlier release, so the gate no longer counts ${resource} on ${names}`
-      log('gate', printable(`${finding}. It may still be active there, and now run twice: stop it by hand`), 'error')
-    },
     PlansDiffer: signal => {
       mismatches++
       log('plan', mismatchText(cluster(), (signal as PlansDiffer).node), 'error')
@@ -62,18 +47,17 @@ export function safeguards(
 
 /** The same findings for the status, as long as they concern the current transition. */
 export function safeguardNotes(controller: ControllerState): string[] {
-  const { refusals, dissenter, ringProtocol } = controller
+  const { refusals, dissenter } = controller
   const { cluster } = controller.replica
   return [
-    ...refusals.items.slice(0, maxNotes).map(one => `The gate ${refusalText(cluster, one, ringProtocol)}`),
+    ...refusals.items.slice(0, maxNotes).map(one => `The gate ${refusalText(cluster, one)}`),
     ...(refusals.size > maxNotes ? [`The gate has refused ${refusals.size - maxNotes} more actions`] : []),
     ...heldBackNotes(controller).slice(0, maxNotes),
     ...(dissenter === null ? [] : [mismatchText(cluster, dissenter)]),
   ]
 }
 
-function heldBackNotes({ vacant, roles, ringProtocol, replica: { cluster } }: ControllerState): string[] {
-  if (ringProtocol < rolesProtocol) return []
+function heldBackNotes({ vacant, roles, replica: { cluster } }: ControllerState): string[] {
   return [...vacant]
     .filter(([, done]) => !done)
     .flatMap(([ticket]) =>
@@ -94,7 +78,7 @@ function heldBackText(
 
 /** Warns of the resources that `next` deletes while they have a role that the cluster may never lower. */
 export function deletionWarnings(controller: ControllerState | undefined, next: Cluster): string[] {
-  if (!controller || controller.ringProtocol < rolesProtocol) return []
+  if (!controller) return []
   const { cluster } = controller.replica
   const deleted = new Set(cluster.cib.resources.items.map(one => one.name))
   for (const { name } of next.cib.resources) deleted.delete(name)
@@ -110,15 +94,13 @@ export function deletionWarnings(controller: ControllerState | undefined, next: 
 function refusalText(
   cluster: Cluster,
   { node, job, refusal }: Pick<ActivationRefused, 'node' | 'job' | 'refusal'>,
-  protocol: number,
 ): string {
   const name = nameIn(cluster, node)
   const action =
     refusal.kind === 'ActiveWhileIsolated'
       ? `to unfence ${name} before a stop of ${instanceOf(job)}`
       : `${job.task} of ${instanceOf(job)} on ${name}`
-  const advice = protocol >= rolesProtocol ? adviceFor(cluster, node, job, refusal) : ''
-  return printable(`has refused ${action}: ${reasonText(cluster, refusal)}${advice}`)
+  return printable(`has refused ${action}: ${reasonText(cluster, refusal)}${adviceFor(cluster, node, job, refusal)}`)
 }
 
 /** Names the confirmation that would end a refusal. */

@@ -42,7 +42,7 @@ export function sbdNodes(records: Records, { system }: ResourceContext, { member
     // `written` omits the members that have no attribute.
     announcements = [...members()].map(id => {
       const list = written.get(id)?.get(knownAttribute)?.exact.split(',').map(Number)
-      return [id, rec({ runs: written.get(id)?.has(runsAttribute) === true, known: list ? setOf(list) : null })]
+      return [id, rec({ runs: written.get(id)?.has(runsAttribute) === true, known: setOf(list ?? []) })]
     })
     known = sbdNodesAfter(known, mapOf(announcements.map(([id, { runs }]) => [id, runs] as const)))
     if (known.items.join() === stored) return

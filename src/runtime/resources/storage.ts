@@ -1,6 +1,4 @@
-import { type CheckSpace, type CheckStored, isQuorumOf } from '../../../gen/cluster/replication/storage.ts'
-import type { ReplicatorState } from '../../../gen/cluster/replication.ts'
-import { diskQuorumProtocol } from '../../../gen/cluster/versions.ts'
+import { type CheckStored, isQuorumOf } from '../../../gen/cluster/replication/storage.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { rec, setOf } from '../../core/value.ts'
@@ -18,10 +16,6 @@ export function storageChecks(disk: Disk, sendSignal: (signal: Named) => void): 
   disk.watch(report)
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     FirstCib: () => (disk.isFull() || disk.failure() !== undefined) && report(),
-    CheckSpace: signal => {
-      const { request, bytes } = signal as CheckSpace
-      sendSignal(rec({ kind: 'SpaceChecked', request, enough: disk.hasSpaceFor(bytes) }))
-    },
     CheckStored: signal => {
       const { request } = signal as CheckStored
       disk.whenSaved(stored => sendSignal(rec({ kind: 'StoredChecked', request, stored })), 'CibStore')
@@ -33,19 +27,13 @@ export function storageChecks(disk: Disk, sendSignal: (signal: Named) => void): 
 const conditions = { Slow: 'slow', Full: 'full', Failing: 'failing' } as const
 type Condition = (typeof conditions)[keyof typeof conditions]
 
-/** The members with sick disks. An earlier release reports a failing disk as a full one. */
+/** The members with sick disks. */
 export function sickDisksOf(node: Node, state: NodeState): ReadonlyMap<NodeId, Condition> {
   const replicator = machineState(node, state, 'Replicator')
-  const sick = new Map<NodeId, Condition>(
-    waitsForAllDisks(replicator) ? replicator?.fullDisks.items.map(id => [id, 'full']) : [],
-  )
+  const sick = new Map<NodeId, Condition>()
   for (const [id, condition] of replicator?.sickDisks ?? [])
     if (condition !== 'Healthy') sick.set(id, conditions[condition])
   return sick
-}
-
-function waitsForAllDisks(replicator: ReplicatorState | undefined): boolean {
-  return (replicator?.protocol ?? 0) < diskQuorumProtocol
 }
 
 const remedies: Readonly<Record<Condition, string>> = {
@@ -63,8 +51,6 @@ export function diskNotes(node: Node, state: NodeState): readonly string[] {
   if (!cluster || !replicator || sick.size === 0) return []
   const notes = [...sick].map(([id, condition]) => `The disk of ${nameIn(cluster, id)} ${remedies[condition]}`)
   const healthy = replicator.replicas.items.filter(id => !sick.has(id))
-  if (waitsForAllDisks(replicator))
-    return [...notes, "Until all members are upgraded, a change of the CIB needs every member's disk"]
   if (!replicator.ringVotes || !isQuorumOf(replicator.ringVotes, setOf(healthy)))
     return [...notes, 'The healthy disks are no quorum, so a change of the CIB may be late or refused']
   const [only, ...others] = healthy.map(id => nameIn(cluster, id))

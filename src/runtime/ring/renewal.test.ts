@@ -11,7 +11,7 @@ const texts = Array.from({ length: 200 }, (_, i) => `message ${i}`)
 /** Three members that exchange real datagrams. Their ring forms, has `counter` moved to `start`, and then carries `texts`. */
 function play(counter: 'seq' | 'hop', start: number, settings = {}) {
   const nodes = ids.map(self => {
-    const made = Evs.configure(self, { peers: setOf(ids), seqnoUnchanged: 10_000, ...settings })
+    const made = Evs.configure(self, { peers: setOf(ids), seqnoUnchanged: 10_000, reserve: 0, ...settings })
     if ('refused' in made) throw new Error(made.refused.join())
     const context = { self, config: made.config }
     return { context, state: Evs.initial(context), got: [] as unknown[], rings: [] as number[] }

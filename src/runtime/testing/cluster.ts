@@ -14,7 +14,8 @@ export function clusterOf(
 ): Node[] {
   return ids.map(id => {
     const made = configureNode(stack, id, {
-      Evs: { peers: setOf(ids), ...timers },
+      Evs: { peers: setOf(ids), reserve: 0, ...timers },
+      ViewFilter: { awaitsSaves: false },
       Totempg: { wire: true },
       Votequorum: { speaking: 'Synchronised', votes: mapOf(ids.map(one => [one, 1] as const)) },
       ...more,

@@ -103,7 +103,7 @@ export function ticketNode(
     },
   }
   const machines = Object.keys(configs).map(machineOf)
-  const made = machines.map(machine => machine.configure(self, configs[machine.name] ?? {}, true))
+  const made = machines.map(machine => machine.configure(self, configs[machine.name] ?? {}))
   const refused = made.flatMap(one => ('refused' in one ? one.refused : []))
   if (refused.length > 0) return { refused }
   const contexts = made.flatMap(one => ('config' in one ? [{ self, config: one.config }] : []))

@@ -1,7 +1,6 @@
-import { fallbackProtocol } from '../../../gen/cluster/versions.ts'
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
-import { controllerAt, inMaintenance, isQuorate } from './daemon-state.ts'
+import { inMaintenance, isQuorate } from './daemon-state.ts'
 import { votersAt } from './registry-files.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
@@ -145,11 +144,7 @@ function canBeCleared(world: World, machine: Machine): boolean {
   const faults = [...world.faults].filter(one => one.on.every(inSite))
   // Under these faults the membership may never settle.
   const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
-  // A ring with a member of an earlier release cannot do without its plans.
-  const lags =
-    faults.some(one => one.kind === 'plan-slow' || one.kind === 'plan-hangs') &&
-    machines.some(one => (controllerAt(one)?.ringProtocol ?? fallbackProtocol) < fallbackProtocol)
-  if (unsettled || lags || machines.some(inMaintenance)) return false
+  if (unsettled || machines.some(inMaintenance)) return false
   const quorate = (): Machine[] => machines.filter(one => isRunning(one, 'node') && isQuorate(one))
   const fenceable = !faults.some(isFencingFault) && reachDevices(site, quorate())
   if (!isRunning(machine, 'node')) return fenceable

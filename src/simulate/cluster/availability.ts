@@ -1,6 +1,5 @@
 /* Checks that changes succeed while a quorum of the members is healthy, whether an operator or an agent asks for them. */
 
-import { diskQuorumProtocol } from '../../../gen/cluster/versions.ts'
 import type { Request } from '../../runtime/protocol/request.ts'
 import type { Json } from '../../trace/values.ts'
 import { controllerAt, isOperational, isQuorate, replicatorAt } from './daemon-state.ts'
@@ -90,9 +89,6 @@ function hasHealthyQuorum(world: World, machine: Machine): boolean {
   if (replicatorAt(machine)?.wantsCib) return false
   if (machines.some(one => hadFault(world, one, unsettling, 0))) return false
   const healthy = membersOf(machine).filter(one => isHealthy(world, one) && connected(world, machine, one))
-  // A member of an earlier release waits for every disk.
-  const needsAll = (controllerAt(machine)?.ringProtocol ?? 0) < diskQuorumProtocol
-  if (needsAll && membersOf(machine).some(one => hadFault(world, one, diskKinds, diskAftermath))) return false
   const { twoNode, device } = currentConf.quorum
   const deviceVotes = device !== undefined && !hadFault(world, machine, ['device-unreachable'], 0)
   return 2 * healthy.length + Number(twoNode === true || deviceVotes) > machines.length

@@ -1,5 +1,4 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
-import { oldestProtocol } from '../../../gen/cluster/versions.ts'
 import { tags } from '../../../gen/tags.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
@@ -198,16 +197,11 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const stack = isParent
     ? { name: 'CorosyncWhole', machines: controllerParentMachines.map(spec) }
     : { name: 'CorosyncController', machines: controllerMachines.map(spec) }
-  const isOlder = (): boolean =>
-    !machine.isUpgraded && world.clock.now() < (world.setup.upgrades?.get(machine.name) ?? 0)
   const nodeFor = (conf: CorosyncConf): Node =>
     nodeOrThrow(
       configureNode(stack, machine.nodeid, {
         ...(isParent && { Parent: parentConfigOf(world) }),
         ...machineConfigs(conf),
-        ...(isOlder() && {
-          Replicator: { protocol: world.setup.olderProtocol ?? oldestProtocol },
-        }),
         // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
         ControllerWords: { largestPart: 2000 },
         Controller: {

@@ -9,7 +9,7 @@ const spec = await shippedSpec()
 const all = ['a1', 'a2', 'a3']
 
 /** The first site has a clone with notifications on its three nodes. It is cut off, and its fence device fails. */
-async function play(role: 'Started' | 'Promoted', more: readonly Fault[], upgrades = new Map()): Promise<string> {
+async function play(role: 'Started' | 'Promoted', more: readonly Fault[]): Promise<string> {
   const { setup: kept, seed } = keptRun('slow-notification')
   const sites = kept.sites.map(site => ({
     ...site,
@@ -26,7 +26,7 @@ async function play(role: 'Started' | 'Promoted', more: readonly Fault[], upgrad
     ...more,
   ]
   const lines: string[] = []
-  const trial = { spec, setup: { ...kept, sites, booth, upgrades }, facts: sites.map(factsOf), seed }
+  const trial = { spec, setup: { ...kept, sites, booth }, facts: sites.map(factsOf), seed }
   const { violation, excused } = await runSchedule(trial, faults, line => lines.push(line))
   expect(lines.some(line => line.includes('b1: [shop is promoted]'))).toBe(true)
   return violation?.text ?? (excused > 0 ? 'two sites' : 'one site')
@@ -45,10 +45,6 @@ test.each([
   ['Promoted', 'a failed demotion', [{ at: 12_000, kind: 'agent-fails', action: 'demote', on: all, ms: 58_000 }]],
 ] as const)('nodes that cannot be fenced give up the role %s in time, beside %s', async (role, _, more) => {
   expect(await play(role, more)).toBe('one site')
-})
-
-test('a ring with a member of an earlier release only tries to fence', async () => {
-  expect(await play('Started', [], new Map([['a3', 70_000]]))).toBe('two sites')
 })
 
 test.each(['stop', 'fence'])(

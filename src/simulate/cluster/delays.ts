@@ -1,7 +1,6 @@
 /* The disk and the processors as one simulated process sees them. Both take time. */
 
 import { dependencies } from '../../../gen/cluster/ticket-loss.ts'
-import { fallbackProtocol } from '../../../gen/cluster/versions.ts'
 import type { CostlyCall } from '../../core/delegation.ts'
 import { same } from '../../core/value.ts'
 import type { Clock } from '../../runtime/host/clock.ts'
@@ -118,5 +117,5 @@ export function plannerOf(world: World, process: Process, clock: Clock): Planner
 export function mustAbandonPlans(machine: Machine): boolean {
   const controller = controllerAt(machine)
   if (!controller) return false
-  return controller.ringProtocol >= fallbackProtocol && dependencies(controller.replica.cluster.cib).size > 0
+  return dependencies(controller.replica.cluster.cib).size > 0
 }

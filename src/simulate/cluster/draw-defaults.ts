@@ -1,8 +1,7 @@
-import { deviceMoveProtocol } from '../../../gen/cluster/versions.ts'
 import type { Random } from '../../core/random.ts'
 import { printXml, tag } from '../../formats/cib/print-xml.ts'
 import { pairs } from './cib.ts'
-import { oldestIn, type Setup } from './setup.ts'
+import type { Setup } from './setup.ts'
 
 /** Options that people set for all resources, and that thus reach fence devices, clones and ticket members too. */
 const options: Readonly<Record<string, readonly string[]>> = {
@@ -15,7 +14,7 @@ const options: Readonly<Record<string, readonly string[]>> = {
 /** Adds some of these to the `rsc_defaults` of some single sites. */
 export function withDefaults(r: Random, setup: Setup): Setup {
   const [site] = setup.sites
-  if (!site || setup.booth || oldestIn(setup) < deviceMoveProtocol || !r.chance(0.3)) return setup
+  if (!site || setup.booth || !r.chance(0.3)) return setup
   const chosen = Object.entries(options).flatMap(([name, values]) => (r.chance(0.5) ? [[name, r.pick(values)]] : []))
   if (chosen.length === 0) return setup
   const added = printXml(tag('rsc_defaults', {}, [pairs('meta_attributes', 'drawn', Object.fromEntries(chosen))]))

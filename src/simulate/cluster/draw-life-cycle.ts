@@ -10,7 +10,7 @@ export const spares: readonly Spare[] = [
 
 /** Draws old exports and foreign state folders and, if the setup has spare machines, changes of its nodes. */
 export function drawLifeCycle(r: Random, setup: Setup, others: readonly Fault[], duration: number): Fault[] {
-  if (setup.booth || setup.upgrades || setup.ordinaryDay === undefined) return []
+  if (setup.booth || setup.ordinaryDay === undefined) return []
   const names = namesIn(setup.sites[0] as SiteSetup)
   const somewhere = (): Pick<Fault, 'at' | 'on'> => ({
     at: r.between(8000, Math.max(8000, duration)),

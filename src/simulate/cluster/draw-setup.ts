@@ -1,4 +1,3 @@
-import { oldestProtocol, protocolVersion } from '../../../gen/cluster/versions.ts'
 import type { Random } from '../../core/random.ts'
 import { readBoothConf } from '../../formats/booth/booth-conf.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
@@ -11,7 +10,6 @@ import {
   drbdResource,
   firstSatellite,
   memberResource,
-  namesIn,
   replica,
   type SatellitesSetup,
   type Setup,
@@ -92,7 +90,6 @@ export function drawSetup(r: Random): Setup {
   const expire = floating ? 20 : brief && registry.chance(0.3) ? 40 : 10
   const conf = geo ? readBoothConf(boothConf({ expire, brief, handler, manual }), 'booth.conf').conf : undefined
   const changes = geo && !manual && r.fork(102).chance(0.45)
-  const upgrades = changing ? undefined : drawUpgrades(r.fork(40), sites)
   const features = Object.entries({
     'ordinary day': ordinaryDay,
     floating,
@@ -106,7 +103,6 @@ export function drawSetup(r: Random): Setup {
     satellites,
     'changing nodes': changing,
     'changing members': changes,
-    'mixed protocols': upgrades,
   }).flatMap(([name, on]) => (on ? [name] : []))
   const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
   return {
@@ -115,21 +111,10 @@ export function drawSetup(r: Random): Setup {
     ordinaryDay,
     ...(satellites && { satellites }),
     ...(changing && { spares }),
-    ...(upgrades && { upgrades, olderProtocol: r.fork(41).between(oldestProtocol, protocolVersion - 1) }),
     ...(conf && {
       booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated, changes, waitsForAll: changes },
     }),
   }
-}
-
-/** The oldest protocol has known faults with unfencing and fabric devices, so clusters that have those do not draw it. */
-function drawUpgrades(r: Random, sites: readonly SiteSetup[]): Setup['upgrades'] {
-  const isolates = sites.some(
-    ({ cib, switches }) => cib.includes('unfencing') || [...switches.values()].some(one => one.path),
-  )
-  if (isolates || !r.chance(0.15)) return undefined
-  const older = sites.map(namesIn).flatMap(names => [r.pick(names), ...names.filter(() => r.chance(0.3))])
-  return new Map(older.map(name => [name, r.pick([5000, 30_000, Number.POSITIVE_INFINITY])]))
 }
 
 /** The limits of the parents are low, so that a few satellites reach them. */

@@ -1,17 +1,11 @@
-import { successorsProtocol } from '../../../gen/cluster/versions.ts'
 import type { Random } from '../../core/random.ts'
 import { layoutEdits } from './layouts.ts'
 import type { Fault, Kind } from './schedule.ts'
-import { namesIn, oldestIn, type Setup } from './setup.ts'
+import { namesIn, type Setup } from './setup.ts'
 
-/** At some single sites, two operators keep further resources in a text. An earlier release starts renamed resources too early. */
+/** At some single sites, two operators keep further resources in a text. */
 export function withTexts(r: Random, setup: Setup): Setup {
-  const isPlain =
-    !setup.booth &&
-    oldestIn(setup) >= successorsProtocol &&
-    !setup.troubled &&
-    !setup.spares &&
-    !setup.sites[0]?.hasDrbd
+  const isPlain = !setup.booth && !setup.troubled && !setup.spares && !setup.sites[0]?.hasDrbd
   return isPlain && r.chance(0.35) ? { ...setup, texts: true, summary: `${setup.summary}; a text` } : setup
 }
 

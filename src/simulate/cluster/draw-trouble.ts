@@ -16,7 +16,7 @@ const policies: Readonly<Record<string, readonly string[]>> = {
 /** Gives one resource of some setups random `on-fail` policies. A blocked stop would break the assumptions of tickets and of DRBD. */
 export function withTrouble(r: Random, setup: Setup): Setup {
   const [site] = setup.sites
-  if (!site || setup.booth || setup.upgrades || setup.ordinaryDay || site.hasDrbd || !r.chance(0.3)) return setup
+  if (!site || setup.booth || setup.ordinaryDay || site.hasDrbd || !r.chance(0.3)) return setup
   const { root, primitives } = factsOf(site)
   const troubled = primitives.has('db') && r.chance(0.6) ? 'db' : r.pick([...primitives.keys()])
   const added = ['start', ...(primitives.get(troubled)?.promotable ? ['promote', 'demote'] : [])].map(name =>

@@ -203,9 +203,3 @@ test.each([
   const { calls } = await requested([{ at: 50_000, action: 'off', delay }], { pcmk_delay_base: 5 })
   expect(5 * Math.round(calls[1].at / 5000)).toBe(seconds)
 })
-
-test('a ring of the previous protocol that has lost its CIB is upgraded, and then given one', async () => {
-  const [trial, lines] = [keptTrial('lost-cib-before-upgrade', spec), []]
-  expect((await runSchedule(trial, trial.faults, line => lines.push(line))).violation).toBeUndefined()
-  expect(lines.join('\n')).toContain('upgrade all members and load the right one')
-})

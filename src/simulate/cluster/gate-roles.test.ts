@@ -12,21 +12,11 @@ const refresh = { ...onHolder, at: 11_000, kind: 'cleanup', ms: 0 }
 const maintenance = { at: 12_000, kind: 'maintenance', on: ['a2'], ms: 40_000 }
 const restart = (...on) => ({ at: 15_000, kind: 'sigterm', unit: 'node', on, ms: 10_000 })
 const refusal = /refused start of address on a2: .* on a1\. .*muster resource confirm address a1 stopped/
-const older = { upgrades: new Map([['a2', Number.POSITIVE_INFINITY]]), olderProtocol: 9 }
 
 /** `address` runs on a1, whose probes exit as if a program were missing. The `requests` are sent to a2 after 20 s. */
 async function play(
   faults,
-  {
-    constraint = '',
-    meta = '',
-    op = '',
-    edit = xml => xml,
-    standing = [missing],
-    requests = [],
-    act = _ => {},
-    ...more
-  } = {},
+  { constraint = '', meta = '', op = '', edit = xml => xml, standing = [missing], requests = [], ...more } = {},
 ) {
   const [site] = pair().sites
   const cib = edit(site.cib)
@@ -36,7 +26,6 @@ async function play(
   const [lines, answers] = [[], []]
   const observe = world =>
     world.clock.at(20_000, async () => {
-      act(world)
       for (const body of requests)
         answers.push(await request(world, world.machines[1], 'node', body).catch(error => error.message))
     })
@@ -104,11 +93,6 @@ test('a confirmation that is wrong or needless says so', async () => {
   ])
 })
 
-test('a ring of protocol 9 decides as its older member does, and takes no confirmation', async () => {
-  expect((await play([refresh], older)).violation.property).toBe('once')
-  expect((await play([], { ...older, requests: [confirm] })).answers).toEqual([expect.stringContaining('every member')])
-})
-
 test('a site does not report a ticket as vacated while a role is remembered', async () => {
   const revoke = { do: 'resources-ticket', ticket: 'shop', granted: false }
   const { answers, log } = await play(
@@ -139,13 +123,6 @@ test('a shutdown records a remembered role as left active', async () => {
   const constraint = '<rsc_ticket id="t" rsc="address" ticket="shop"/>'
   const { log } = await play([grant, refresh, restart('a1')], { constraint })
   expect(log).toMatch(/a1: resources of ticket "shop" stay active/)
-})
-
-test('a ring that falls back to protocol 9 names the roles that it drops', async () => {
-  const upgrades = new Map()
-  const act = () => upgrades.set('a2', Number.POSITIVE_INFINITY)
-  const { log } = await play([refresh, restart('a2')], { ...older, upgrades, act })
-  expect(log.match(/no longer counts .*? on a\d/g)).toEqual(['no longer counts address on a1'])
 })
 
 const address = /<primitive id="address".*<\/primitive>/

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { protocolVersion } from '../../../gen/cluster/versions.ts'
 import { tags } from '../../../gen/tags.ts'
 import { rec } from '../../core/value.ts'
 import { safeguards } from '../../runtime/resources/safeguards.ts'
@@ -41,10 +40,7 @@ test('a graph without orderings has its starts refused, shown, counted and made 
   let [notes, guards] = ['', undefined]
   const observe = world => {
     const [first] = world.machines
-    guards = safeguards(
-      { cluster: () => clusterAt(first), log: () => (notes += notesAt(first)) },
-      () => protocolVersion,
-    )
+    guards = safeguards({ cluster: () => clusterAt(first), log: () => (notes += notesAt(first)) })
     world.observers.push({
       handlerFor: ({ machine }, kind) => (machine === first ? guards.handlerFor(kind) : undefined),
     })
@@ -70,8 +66,10 @@ test('members whose plans differ say so, and form a new ring', async () => {
 
 test('a member before the oldest protocol stalls the ring, and is told the way', async () => {
   const replicator = spec('Replicator')
-  const configure = (self, given) => replicator.configure(self, self === 2 ? { ...given, protocol: 7 } : given)
+  const configure = (self, given) => replicator.configure(self, self === 2 ? { ...given, protocol: 10 } : given)
   const { log } = await play(name => (name === 'Replicator' ? { ...replicator, configure } : spec(name)))
-  expect(log).toMatch(/a1: a2 runs an incompatible release \(controller protocol 7;.*upgrade it to 0\.4\.2 first/)
-  expect(log.split('schedule: kill')[0]).not.toContain('is active]')
+  expect(log).toMatch(
+    /a1: a2 runs an incompatible release \(controller protocol 10;.*upgrade all nodes to 0\.7\.0 first/,
+  )
+  expect(log.split('schedule: kill')[0]).not.toMatch(/is active]|is off]/)
 })

@@ -8,9 +8,9 @@ import type { Fault } from './schedule.ts'
 import { namesIn, type Setup } from './setup.ts'
 import { faultOn, type Machine, type Site, type World } from './world.ts'
 
-/** Draws a period in which the scheduler throws, on one node of a site or on all. Members of an earlier release would halt. */
-export function drawPlanErrors(r: Random, { sites, upgrades, ordinaryDay }: Setup, others: readonly Fault[]): Fault[] {
-  if (upgrades?.size || ordinaryDay !== false || others.length === 0 || !r.chance(0.15)) return []
+/** Draws a period in which the scheduler throws, on one node of a site or on all. */
+export function drawPlanErrors(r: Random, { sites, ordinaryDay }: Setup, others: readonly Fault[]): Fault[] {
+  if (ordinaryDay !== false || others.length === 0 || !r.chance(0.15)) return []
   const names = namesIn(r.pick(sites))
   // Only another event causes a plan.
   const at = Math.max(0, r.pick(others).at - r.between(0, 2000))

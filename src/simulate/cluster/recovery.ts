@@ -1,5 +1,4 @@
 import { type Role, recovered } from '../../../gen/cluster/properties.ts'
-import { oldestProtocol } from '../../../gen/cluster/versions.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { resourceStatuses } from '../../runtime/resources/status-resources.ts'
 import { decrypted } from '../../trace/encrypted.ts'
@@ -108,14 +107,6 @@ function cannotFenceItself(machine: Machine): boolean {
   return clusterAt(machine)?.cib.panics === true && !reachDevices(site, [machine])
 }
 
-/** A ring with a node of the oldest protocol cannot be given a CIB. */
-function finishUpgrade(world: World): void {
-  for (const machine of world.machines.filter(one => world.setup.upgrades?.has(one.name) && !one.isUpgraded)) {
-    machine.isUpgraded = true
-    setPower(world, machine, false)
-  }
-}
-
 /** A site must recover despite the remaining faults if it has quorum and can fence each node. */
 function mustRecover(world: World, site: Site): boolean {
   const staying = site.machines.filter(one => !keptDown(world, one, 'node'))
@@ -211,6 +202,5 @@ function checkChanges(world: World, operator: Operator, machine: Machine, quorum
 
 export function supplyLostCib(world: World, operator: Operator): void {
   const wanting = world.machines.find(one => replicatorAt(one)?.wantsCib && isQuorate(one))
-  if (wanting && replicatorAt(wanting)?.protocol === oldestProtocol) finishUpgrade(world)
-  else if (wanting && !operator.waiting()) operator.supplyCib(wanting)
+  if (wanting && !operator.waiting()) operator.supplyCib(wanting)
 }

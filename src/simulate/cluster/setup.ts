@@ -1,4 +1,3 @@
-import { oldestProtocol, protocolVersion } from '../../../gen/cluster/versions.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 
@@ -31,10 +30,6 @@ export interface Setup {
   readonly ordinaryDay?: boolean
   /** Machines that are not in the first nodelist. The schedule adds them, or puts them in the place of others. */
   readonly spares?: readonly Spare[]
-  /** Machines that speak `olderProtocol`, each until its daemon starts after this time. */
-  readonly upgrades?: ReadonlyMap<string, number>
-  /** The default is the oldest that a ring accepts. */
-  readonly olderProtocol?: number
   /** A primitive with drawn `on-fail` policies, of which several operations fail. It may need the operator to recover. */
   readonly troubled?: string
   /** Two operators keep further resources in a text, and apply random edits of it. */
@@ -106,11 +101,6 @@ export const replica = 'replica'
 
 export function namesIn({ conf }: SiteSetup): string[] {
   return conf.nodes.map(one => one.name ?? one.address)
-}
-
-/** The oldest protocol that any machine speaks. The faults of an earlier release cannot be repaired, so its rings are spared them. */
-export function oldestIn({ upgrades, olderProtocol = oldestProtocol }: Setup): number {
-  return upgrades?.size ? olderProtocol : protocolVersion
 }
 
 /** The time after which the ring has noticed the loss of a node. */

@@ -109,8 +109,7 @@ export function drawTrial(
   const { spec, duration = 60_000, proposals, signal } = campaign
   const plain =
     campaign.setup ?? withTexts(r.fork(4), withTrouble(r.fork(3), withDefaults(r.fork(5), drawSetup(r.fork(1)))))
-  // Older protocols have no gate, or one that forgets roles.
-  const setup = proposals ? { ...plain, proposals, upgrades: new Map() } : plain
+  const setup = proposals ? { ...plain, proposals } : plain
   const predict = proposals ? undefined : campaign.predict
   const facts = setup.sites.map(factsOf)
   const faults = drawSchedule(r.fork(2), setup, facts, duration)

@@ -56,8 +56,6 @@ export interface Site extends SiteSetup, CibFacts {
 }
 
 export interface Machine {
-  /** The operator has upgraded it ahead of `Setup.upgrades`. */
-  isUpgraded?: true
   /** The position in `World.machines`. Satellites continue the numbering. */
   readonly index: number
   readonly name: string

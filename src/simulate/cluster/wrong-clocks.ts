@@ -21,7 +21,6 @@ export function drawClockSteps(r: Random, { sites, booth, ordinaryDay }: Setup, 
  * after both. Rings with an earlier release take the latest of all clocks.
  */
 export function watchClocks(world: World): void {
-  if (world.setup.upgrades?.size) return
   /** The machines whose clock has been ahead, and the sites at which such a machine has then been the senior. */
   const wasAhead = new Set<Machine | Site | undefined>()
 

@@ -18,7 +18,10 @@ export interface ClusterDelta {
 const digestLength = 22
 const maxOutputLength = 64 * 1024 * 1024
 
-/** The extern functions of `spec/cluster/replication.mu`. They never compress: zlib's output may differ where a trace is replayed. */
+/**
+ * The extern functions of `spec/cluster/replication.mu`, and those of the models' editor. The former never compress, because zlib's
+ * output may differ where a trace is replayed.
+ */
 export function provideCibDeltas(shape: Shape): void {
   provideShipped({
     'cluster/replication.digestOf': digestOf,
@@ -26,6 +29,9 @@ export function provideCibDeltas(shape: Shape): void {
       const made = patchedCluster(shape, cluster, { source, compiled })
       return new List(made ? [made] : [])
     },
+    'cluster/models/editor.deltaBetween': (before: Sourced, after: Sourced) =>
+      rec({ kind: 'Delta', ...clusterDelta(shape, before, after) }),
+    'cluster/models/editor.tokenOf': (count: number) => String(count),
   })
 }
 
@@ -35,11 +41,6 @@ export function clusterDelta(shape: Shape, before: Sourced, after: Sourced): Clu
     source: sourceDelta(before.source, after.source),
     compiled: digestOf(before.source) + deflateRawSync(JSON.stringify(delta)).toString('base64'),
   }
-}
-
-/** The size in bytes of a delta from `clusterDelta` without its compression. */
-export function expandedSize({ source, compiled }: ClusterDelta): number {
-  return Buffer.byteLength(source) + inflateRawSync(Buffer.from(compiled.slice(digestLength), 'base64')).length
 }
 
 /** Applies a delta. Returns `undefined` if it is damaged or was made for another CIB. */

@@ -103,7 +103,7 @@ export function captureOf({
   }
 
   for (const self of ids) {
-    const made = Evs.configure(self, { peers: setOf(ids), answersStaleJoins: !ours })
+    const made = Evs.configure(self, { peers: setOf(ids), reserve: 0, answersStaleJoins: !ours })
     if ('refused' in made) throw new Error(made.refused.join())
     const context = { self, config: made.config }
     running.set(self, { context, state: Evs.initial(context), inbox: [], back: 0, alone: false })

@@ -48,7 +48,7 @@ monitor Boundary {
 }
 
 model BoundaryCalm {
-  nodes 2 of Calling { Evs { peers: nodes, seqnoUnchanged: 0, missCount: 1 } }
+  nodes 2 of Calling { Evs { peers: nodes, reserve: 0, seqnoUnchanged: 0, missCount: 1 } }
   world {
     links datagram
     timers early <= 0
@@ -68,7 +68,7 @@ model BoundaryCrash of BoundaryCalm {
   world { links stream  crashes <= 1  restarts }
 }
 model BoundaryFaults of BoundaryCalm {
-  nodes 3 of Calling { Evs { peers: nodes, seqnoUnchanged: 0 } }
+  nodes 3 of Calling { Evs { peers: nodes, reserve: 0, seqnoUnchanged: 0 } }
   world {
     links datagram, lossy <= 1
     partitions <= 2

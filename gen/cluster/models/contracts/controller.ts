@@ -22,7 +22,6 @@ import {
   type ControllerMessage,
   type RunAgent,
   RunAgentShape,
-  reportIn,
 } from '../../../cluster/messages.ts'
 import { type OperationsOverlap, OperationsOverlapShape } from '../../../cluster/models/world.ts'
 import { $hashes } from '../../../hashes.ts'
@@ -37,8 +36,10 @@ import { type QuorumChanged, QuorumChangedShape } from '../../../votequorum/mess
 const file = 'spec/cluster/models/contracts/controller.mu'
 
 export function reportsNoQuorum(msg: ControllerMessage): boolean {
-  const it = reportIn(msg)
-  if (it !== null) return !it.report.quorate
+  if (msg.kind === 'StatusReport') {
+    const { report } = msg
+    return !report.quorate
+  }
   return msg.kind === 'HasQuorum' && msg.now === false
 }
 
@@ -117,13 +118,13 @@ const settings: Settings<AgentRulesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 35, column: 8, text: 'node in quorate and not now' },
-  /* 1 */ { kind: 'assign', file, line: 35, column: 38, text: 'announcing := announcing + { node }', field: 'announcing' },
-  /* 2 */ { kind: 'assign', file, line: 36, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 3 */ { kind: 'if', file, line: 39, column: 8, text: 'from == node and reportsNoQuorum(msg)' },
-  /* 4 */ { kind: 'assign', file, line: 39, column: 48, text: 'announcing := announcing - { node }', field: 'announcing' },
-  /* 5 */ { kind: 'assert', file, line: 42, column: 24, text: 'job.task != taskStart or node in quorate + announcing' },
-  /* 6 */ { kind: 'assert', file, line: 44, column: 53, text: 'false' },
+  /* 0 */ { kind: 'if', file, line: 36, column: 8, text: 'node in quorate and not now' },
+  /* 1 */ { kind: 'assign', file, line: 36, column: 38, text: 'announcing := announcing + { node }', field: 'announcing' },
+  /* 2 */ { kind: 'assign', file, line: 37, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 3 */ { kind: 'if', file, line: 40, column: 8, text: 'from == node and reportsNoQuorum(msg)' },
+  /* 4 */ { kind: 'assign', file, line: 40, column: 48, text: 'announcing := announcing - { node }', field: 'announcing' },
+  /* 5 */ { kind: 'assert', file, line: 43, column: 24, text: 'job.task != taskStart or node in quorate + announcing' },
+  /* 6 */ { kind: 'assert', file, line: 45, column: 53, text: 'false' },
 ]
 
 const rules: Rules<AgentRulesConfig, AgentRulesState> = {

@@ -61,14 +61,10 @@ import {
   SaveKeptNamesShape,
 } from '../../../cluster/replication/introductions.ts'
 import {
-  type CheckSpace,
-  CheckSpaceShape,
   type CheckStored,
   CheckStoredShape,
   type RequestKey,
   RequestKeyShape,
-  type SpaceChecked,
-  SpaceCheckedShape,
   type StoredChecked,
   StoredCheckedShape,
 } from '../../../cluster/replication/storage.ts'
@@ -99,7 +95,6 @@ export type DiskContents = Rec & {
 export type DiskQuestion =
   | Rec & { readonly kind: 'IsSaved'; readonly owner: string; readonly number: number }
   | Rec & { readonly kind: 'IsStored'; readonly request: RequestKey }
-  | Rec & { readonly kind: 'HasSpace'; readonly request: RequestKey }
 
 /** `version` is an index into `AnyDisk.versions`. */
 export type OpenQuestion = Rec & { readonly question: DiskQuestion; readonly version: number }
@@ -130,7 +125,6 @@ export const DiskQuestionShape: EnumShape = {
       fields: [{ name: 'owner', shape: { kind: 'text' } }, { name: 'number', shape: { kind: 'int' } }],
     },
     { name: 'IsStored', fields: [{ name: 'request', shape: RequestKeyShape }] },
-    { name: 'HasSpace', fields: [{ name: 'request', shape: RequestKeyShape }] },
   ],
 }
 
@@ -156,11 +150,9 @@ const CommitStateLoaded$ = maker<CommitStateLoaded>('kind', 'commit')
 const KeptNamesLoaded$ = maker<KeptNamesLoaded>('kind', 'kept')
 const IsSaved$ = maker<DiskQuestion>('kind', 'owner', 'number')
 const IsStored$ = maker<DiskQuestion>('kind', 'request')
-const HasSpace$ = maker<DiskQuestion>('kind', 'request')
 const OpenQuestion$ = maker<OpenQuestion>('question', 'version')
 const SaveEnded$ = maker<SaveEnded>('kind', 'owner', 'number', 'stored')
 const StoredChecked$ = maker<StoredChecked>('kind', 'request', 'stored')
-const SpaceChecked$ = maker<SpaceChecked>('kind', 'request', 'enough')
 
 export function mayBeNext(open: List<OpenQuestion>, one: OpenQuestion): boolean {
   const it = one.question
@@ -238,7 +230,6 @@ function react(name: string): Reaction<AnyDiskWork> {
     .with('SaveKeptNames', () => (x, { body }) => onSaveKeptNames(x, body as SaveKeptNames))
     .with('AwaitSave', () => (x, { body }) => onAwaitSave(x, body as AwaitSave))
     .with('CheckStored', () => (x, { body }) => onCheckStored(x, body as CheckStored))
-    .with('CheckSpace', () => (x, { body }) => onCheckSpace(x, body as CheckSpace))
     .with('AnswerDisk', () => (x, { body }) => onAnswerDisk(x, body as AnswerDisk))
     .with('answers', () => x => onAnswers(x))
     .otherwise(() => ignoring('not handled here'))
@@ -309,10 +300,6 @@ function onCheckStored(x: AnyDiskWork, { request }: CheckStored): void {
   ask(x, IsStored$({ kind: 'IsStored', request }))
 }
 
-function onCheckSpace(x: AnyDiskWork, { request }: CheckSpace): void {
-  ask(x, HasSpace$({ kind: 'HasSpace', request }))
-}
-
 function onAnswerDisk(x: AnyDiskWork, { positive }: AnswerDisk): void {
   const { state } = x
   if (!x.asked(12, size(state.questions) !== 0)) return x.refuse(12) // nothing waits for the disk
@@ -321,20 +308,20 @@ function onAnswerDisk(x: AnyDiskWork, { positive }: AnswerDisk): void {
     $oneOf(
       toSet(
         new List<number>(
-          indices(state.questions).items.filter(i => mayBeNext(state.questions, itemAt(state.questions, i, '98:79'))),
+          indices(state.questions).items.filter(i => mayBeNext(state.questions, itemAt(state.questions, i, '97:79'))),
         ),
       ),
-      '98:15',
+      '97:15',
     ),
   )
-  const one = itemAt(state.questions, state.chosen, '99:15')
+  const one = itemAt(state.questions, state.chosen, '98:15')
   state.questions = x.wrote(
     14,
-    concat(take(state.questions, state.chosen), drop(state.questions, int(state.chosen + 1, '100:60'))),
+    concat(take(state.questions, state.chosen), drop(state.questions, int(state.chosen + 1, '99:60'))),
   )
   state.chosen = x.wrote(15, 0)
   state.isWriting = x.wrote(16, false)
-  if (x.asked(17, positive && one.question.kind !== 'HasSpace')) {
+  if (x.asked(17, positive)) {
     forgetBefore(x, one.version)
   }
   answer(x, one.question, positive)
@@ -380,7 +367,7 @@ function forgetBefore(x: AnyDiskWork, version: number): void {
   state.questions = x.wrote(
     6,
     new List<OpenQuestion>(
-      state.questions.items.map(one => alter(one, { version: Math.max(0, int(one.version - version, '118:46')) })),
+      state.questions.items.map(one => alter(one, { version: Math.max(0, int(one.version - version, '117:46')) })),
     ),
   )
 }
@@ -389,12 +376,9 @@ function answer(x: AnyDiskWork, question: DiskQuestion, positive: boolean): void
   if (question.kind === 'IsSaved') {
     const { owner, number: number2 } = question
     x.emit(SaveEnded$({ kind: 'SaveEnded', owner, number: number2, stored: positive }))
-  } else if (question.kind === 'IsStored') {
+  } else {
     const { request } = question
     x.emit(StoredChecked$({ kind: 'StoredChecked', request, stored: positive }))
-  } else {
-    const { request: request2 } = question
-    x.emit(SpaceChecked$({ kind: 'SpaceChecked', request: request2, enough: positive }))
   }
 }
 
@@ -431,22 +415,22 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'assign', file, line: 79, column: 5, text: 'versions := append(if isWriting then take(versions, size(versions) - 1) else versions, now)', field: 'versions' },
   /* 3 */ { kind: 'assign', file, line: 80, column: 5, text: 'isWriting := true', field: 'isWriting' },
   /* 4 */ { kind: 'assign', file, line: 89, column: 5, text: 'questions := append(questions, OpenQuestion(question, size(versions) - 1))', field: 'questions' },
-  /* 5 */ { kind: 'assign', file, line: 117, column: 5, text: 'versions := drop(versions, version)', field: 'versions' },
-  /* 6 */ { kind: 'assign', file, line: 118, column: 5, text: 'questions := [one with { version: max(0, one.version - version) } for one in questions]', field: 'questions' },
+  /* 5 */ { kind: 'assign', file, line: 116, column: 5, text: 'versions := drop(versions, version)', field: 'versions' },
+  /* 6 */ { kind: 'assign', file, line: 117, column: 5, text: 'questions := [one with { version: max(0, one.version - version) } for one in questions]', field: 'questions' },
   /* 7 */ { kind: 'assign', file, line: 67, column: 5, text: 'survivor := 0', field: 'survivor' },
   /* 8 */ { kind: 'assign', file, line: 68, column: 5, text: 'versions := [found]', field: 'versions' },
   /* 9 */ { kind: 'if', file, line: 72, column: 8, text: 'found.names != {}' },
   /* 10 */ { kind: 'assign', file, line: 75, column: 16, text: 'isWriting := false', field: 'isWriting' },
   /* 11 */ { kind: 'assign', file, line: 76, column: 18, text: 'isWriting := false', field: 'isWriting' },
-  /* 12 */ { kind: 'when', file, line: 97, column: 10, text: 'questions != []', reason: 'nothing waits for the disk' },
-  /* 13 */ { kind: 'assign', file, line: 98, column: 5, text: 'chosen := oneOf([i for i in indices(questions) where mayBeNext(questions, questions[i])])', field: 'chosen' },
-  /* 14 */ { kind: 'assign', file, line: 100, column: 5, text: 'questions := take(questions, chosen) + drop(questions, chosen + 1)', field: 'questions' },
-  /* 15 */ { kind: 'assign', file, line: 101, column: 5, text: 'chosen := 0', field: 'chosen' },
-  /* 16 */ { kind: 'assign', file, line: 102, column: 5, text: 'isWriting := false', field: 'isWriting' },
-  /* 17 */ { kind: 'if', file, line: 104, column: 8, text: 'positive and not one.question is HasSpace(_)' },
-  /* 18 */ { kind: 'when', file, line: 108, column: 10, text: 'self not in config.hangsAt or latestEpoch() == 0', reason: 'the disk hangs' },
-  /* 19 */ { kind: 'assign', file, line: 110, column: 5, text: 'questions := []', field: 'questions' },
-  /* 20 */ { kind: 'assign', file, line: 111, column: 5, text: 'isWriting := false', field: 'isWriting' },
+  /* 12 */ { kind: 'when', file, line: 96, column: 10, text: 'questions != []', reason: 'nothing waits for the disk' },
+  /* 13 */ { kind: 'assign', file, line: 97, column: 5, text: 'chosen := oneOf([i for i in indices(questions) where mayBeNext(questions, questions[i])])', field: 'chosen' },
+  /* 14 */ { kind: 'assign', file, line: 99, column: 5, text: 'questions := take(questions, chosen) + drop(questions, chosen + 1)', field: 'questions' },
+  /* 15 */ { kind: 'assign', file, line: 100, column: 5, text: 'chosen := 0', field: 'chosen' },
+  /* 16 */ { kind: 'assign', file, line: 101, column: 5, text: 'isWriting := false', field: 'isWriting' },
+  /* 17 */ { kind: 'if', file, line: 103, column: 8, text: 'positive' },
+  /* 18 */ { kind: 'when', file, line: 107, column: 10, text: 'self not in config.hangsAt or latestEpoch() == 0', reason: 'the disk hangs' },
+  /* 19 */ { kind: 'assign', file, line: 109, column: 5, text: 'questions := []', field: 'questions' },
+  /* 20 */ { kind: 'assign', file, line: 110, column: 5, text: 'isWriting := false', field: 'isWriting' },
 ]
 
 const rules: Rules<AnyDiskConfig, AnyDiskState> = {
@@ -474,9 +458,8 @@ export const AnyDisk: Machine<AnyDiskConfig, AnyDiskState, {
     | SaveKeptNames
     | AwaitSave
     | CheckStored
-    | CheckSpace
     | AnswerDisk,
-  emits: SaveEnded | StoredChecked | SpaceChecked | CibLoaded | HomeLoaded | CommitStateLoaded | KeptNamesLoaded,
+  emits: SaveEnded | StoredChecked | CibLoaded | HomeLoaded | CommitStateLoaded | KeptNamesLoaded,
   messages: KillDaemon,
 }> = {
   kind: 'machine',
@@ -499,21 +482,19 @@ export const AnyDisk: Machine<AnyDiskConfig, AnyDiskState, {
     SaveKeptNamesShape,
     AwaitSaveShape,
     CheckStoredShape,
-    CheckSpaceShape,
     AnswerDiskShape,
   ],
   sends: [],
   emits: [
     SaveEndedShape,
     StoredCheckedShape,
-    SpaceCheckedShape,
     CibLoadedShape,
     HomeLoadedShape,
     CommitStateLoadedShape,
     KeptNamesLoadedShape,
   ],
   sites,
-  choosesAt: 'spec/cluster/models/contracts/disk.mu:98',
+  choosesAt: 'spec/cluster/models/contracts/disk.mu:97',
   rules,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

@@ -17,7 +17,7 @@ import {
 } from '../../../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../../src/core/work.ts'
-import { type Announce, AnnounceShape, type ControllerMessage, reportIn } from '../../../cluster/messages.ts'
+import { type Announce, AnnounceShape, type ControllerMessage } from '../../../cluster/messages.ts'
 import {
   type AgentBegan,
   AgentBeganShape,
@@ -102,7 +102,7 @@ function onAnnounce(x: RestraintWork, { word: msg }: Announce, node: NodeId): vo
   // the message is no event
   if (!x.asked(
     4,
-    same(msg, PauseOver$({ kind: 'PromotionDue' })) || msg.kind === 'Ticks' || reportIn(msg) !== null,
+    same(msg, PauseOver$({ kind: 'PromotionDue' })) || msg.kind === 'Ticks' || msg.kind === 'StatusReport',
   )) return x.refuse(4)
   noteEvent(x)
   state.attempts = x.wrote(5, emptyMap<NodeId, number>())
@@ -170,7 +170,7 @@ const sites: readonly Site[] = [
   /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'activated := {}', field: 'activated' },
   /* 2 */ { kind: 'assign', file, line: 46, column: 5, text: 'stops := None', field: 'stops' },
   /* 3 */ { kind: 'assign', file, line: 32, column: 5, text: 'attempts := {}', field: 'attempts' },
-  /* 4 */ { kind: 'when', file, line: 35, column: 10, text: 'msg == PauseOver or msg is ClockTick(_) or reportIn(msg) != None', reason: 'the message is no event' },
+  /* 4 */ { kind: 'when', file, line: 35, column: 10, text: 'msg == PauseOver or msg is ClockTick(_) or msg is StatusReport(_, _, _)', reason: 'the message is no event' },
   /* 5 */ { kind: 'assign', file, line: 37, column: 5, text: 'attempts := {}', field: 'attempts' },
   /* 6 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == taskPromote' },
   /* 7 */ { kind: 'assign', file, line: 41, column: 34, text: 'attempts[machine] := (get(attempts, machine) ?? 0) + 1', field: 'attempts' },

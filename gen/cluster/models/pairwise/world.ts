@@ -97,6 +97,7 @@ import {
   type Unplug,
   UnplugShape,
 } from '../../../cluster/models/abstract-ring.ts'
+import { type ChangeCib, ChangeCibShape, type CibChange } from '../../../cluster/models/editor.ts'
 import {
   type Errand,
   ErrandShape,
@@ -349,7 +350,8 @@ const JoinRing$ = maker<JoinRing>('kind')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const CleanUp$ = maker<ClusterRequest>('kind', 'cleanup')
 const SubmitRequest$ = maker<SubmitRequest>('kind', 'id', 'order')
-const Configure$ = maker<ClusterRequest>('kind', 'cluster', 'changed')
+const Whole$ = maker<CibChange>('kind', 'cluster', 'changed')
+const ChangeCib$ = maker<ChangeCib>('kind', 'id', 'change')
 const SetTicket$ = maker<ClusterRequest>('kind', 'ticket', 'granted', 'standby')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const LocalTime$ = maker<LocalTime>('utc', 'offset')
@@ -374,7 +376,7 @@ export const allMishaps: SortedSet<Mishap> = setOf<Mishap>(
 export function monitorCode(active: SortedMap<string, ActiveCopy>, name2: string): number {
   return !has(active, name2)
     ? exitNotRunning
-    : valueAt(active, name2, '56:53').role === promoted ? exitPromoted : exitOk
+    : valueAt(active, name2, '57:53').role === promoted ? exitPromoted : exitOk
 }
 
 export function otherThan(node: NodeId): NodeId {
@@ -480,7 +482,7 @@ function onMove(x: DirectorWork): void {
   x.arm(move, 1000)
   // a daemon has yet to restart
   if (!x.asked(33, size(union(state.admitted, state.booting)) === 2)) return x.refuse(33)
-  const chosen = $oneOf(moves(x), '93:18')
+  const chosen = $oneOf(moves(x), '94:18')
   if (chosen.kind === 'Continue') {
     proceed(x)
   } else if (chosen.kind === 'Strike') {
@@ -550,7 +552,7 @@ function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: 
       node,
       job.name,
       promoted,
-      valueAt(valueAt(state.machines, node, '215:41'), job.name, '215:41').definition,
+      valueAt(valueAt(state.machines, node, '216:41'), job.name, '216:41').definition,
     )
   }
 }
@@ -569,7 +571,7 @@ function proceed(x: DirectorWork): void {
     state.split = x.wrote(2, false)
     x.emit(Mend$({ kind: 'Mend' }))
   } else if (x.asked(3, size(state.booting) !== 0)) {
-    boot(x, max(state.booting, '131:12'))
+    boot(x, max(state.booting, '132:12'))
     if (x.asked(4, !state.begun)) {
       boot(x, 1)
     }
@@ -605,12 +607,12 @@ function strike(x: DirectorWork, mishap: Mishap): void {
 
 function runErrand(x: DirectorWork): void {
   const { state } = x
-  const errand = itemAt(state.errands, 0, '162:11')
+  const errand = itemAt(state.errands, 0, '163:11')
   if (errand === 'PassTime') {
-    state.now = x.wrote(8, int(state.now + 100, '163:26'))
+    state.now = x.wrote(8, int(state.now + 100, '164:26'))
   } else if (errand === 'Perish') {
     for (const node of state.admitted.items.filter(
-      n => isFaulty(x, n) && has(valueAt(state.machines, n, '164:81'), 'web')
+      n => isFaulty(x, n) && has(valueAt(state.machines, n, '165:81'), 'web')
     )) {
       setRole(x, node, 'web', stopped, '')
       fail(x, node, probe)
@@ -618,11 +620,11 @@ function runErrand(x: DirectorWork): void {
   } else {
     x.send(RunErrand$({ kind: 'RunErrand', errand }), 2)
   }
-  for (const node2 of (among<Errand>(itemAt(state.errands, 0, '170:20'), 'PassTime', 'Perish')
+  for (const node2 of (among<Errand>(itemAt(state.errands, 0, '171:20'), 'PassTime', 'Perish')
     ? state.admitted
     : emptySet<NodeId>()).items) {
     x.send(
-      MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node2, '171:33'), now: state.now }),
+      MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node2, '172:33'), now: state.now }),
       node2,
     )
   }
@@ -634,7 +636,7 @@ function boot(x: DirectorWork, node: NodeId): void {
   state.booting = x.wrote(10, without(state.booting, setOf<NodeId>([node])))
   state.admitted = x.wrote(11, union(state.admitted, setOf<NodeId>([node])))
   state.agents = x.wrote(12, only(state.agents, run => run.node !== node))
-  x.send(MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node, '186:23'), now: state.now }), node)
+  x.send(MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node, '187:23'), now: state.now }), node)
   x.send(MayBoot$({ kind: 'MayBoot' }), node)
 }
 
@@ -652,14 +654,14 @@ function end(x: DirectorWork, run: AgentRun): void {
     code = perform(x, run)
   }
   if (x.asked(15, fails)) {
-    state.failuresLeft = x.wrote(16, int(state.failuresLeft - 1, '234:23'))
+    state.failuresLeft = x.wrote(16, int(state.failuresLeft - 1, '235:23'))
     code = exitError
   }
   if (x.asked(17, job.task !== taskNotify && (fails || code !== exitOk && !isProbe(job)))) {
     fail(x, node, job)
   }
   if (x.asked(18, has(state.admitted, node))) {
-    x.send(AgentEnded$({ kind: 'AgentEnded', job, code, active: valueAt(state.machines, node, '238:68') }), node)
+    x.send(AgentEnded$({ kind: 'AgentEnded', job, code, active: valueAt(state.machines, node, '239:68') }), node)
   }
 }
 
@@ -669,9 +671,9 @@ function perform(x: DirectorWork, run: AgentRun): number {
   const name2 = run.job.name
   const task = run.job.task
   if (x.asked(19, among<string>(task, taskMonitor, taskNotify))) {
-    return task === taskNotify ? exitOk : monitorCode(valueAt(state.machines, node, '246:65'), name2)
+    return task === taskNotify ? exitOk : monitorCode(valueAt(state.machines, node, '247:65'), name2)
   }
-  if (x.asked(20, task !== taskStop && !has(valueAt(state.machines, node, '248:41'), name2))) {
+  if (x.asked(20, task !== taskStop && !has(valueAt(state.machines, node, '249:41'), name2))) {
     return exitNotRunning
   }
   matched: {
@@ -683,7 +685,7 @@ function perform(x: DirectorWork, run: AgentRun): number {
     }
     {
       if (x.asked(22, task === taskDemote)) {
-        setRole(x, node, name2, started, valueAt(valueAt(state.machines, node, '251:63'), name2, '251:63').definition)
+        setRole(x, node, name2, started, valueAt(valueAt(state.machines, node, '252:63'), name2, '252:63').definition)
         break matched
       }
     }
@@ -695,9 +697,9 @@ function perform(x: DirectorWork, run: AgentRun): number {
             state.machines,
             node,
             put(
-              valueAt(state.machines, node, '252:39'),
+              valueAt(state.machines, node, '253:39'),
               name2,
-              alter(valueAt(valueAt(state.machines, node, '252:39'), name2, '252:39'), { definition: run.definition }),
+              alter(valueAt(valueAt(state.machines, node, '253:39'), name2, '253:39'), { definition: run.definition }),
             ),
           ),
         )
@@ -709,7 +711,7 @@ function perform(x: DirectorWork, run: AgentRun): number {
         if (x.asked(26, !has(state.admitted, otherThan(node)))) {
           return exitError
         }
-        const definition = valueAt(valueAt(state.machines, node, '255:26'), name2, '255:26').definition
+        const definition = valueAt(valueAt(state.machines, node, '256:26'), name2, '256:26').definition
         setRole(x, node, name2, stopped, '')
         setRole(x, otherThan(node), name2, started, definition)
         for (const n of keysOf(state.machines).items) {
@@ -758,7 +760,7 @@ function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
     : roleOn(x, node, name2) === started ? 'Running' : 'Inactive') as TrueRole
   const definition: string = role === 'Inactive'
     ? ''
-    : valueAt(valueAt(state.machines, node, '282:55'), name2, '282:55').definition
+    : valueAt(valueAt(state.machines, node, '283:55'), name2, '283:55').definition
   const condition = Condition$({ role, hasFailed: has(state.scarred, node), definition })
   x.emit(ConditionChanged$({
     kind: 'ConditionChanged',
@@ -776,9 +778,9 @@ function setRole(x: DirectorWork, node: NodeId, name2: string, role: number, def
       state.machines,
       node,
       role === stopped
-        ? dropKeys(valueAt(state.machines, node, '289:31'), setOf<string>([name2]))
+        ? dropKeys(valueAt(state.machines, node, '290:31'), setOf<string>([name2]))
         : merge(
-            valueAt(state.machines, node, '290:12'),
+            valueAt(state.machines, node, '291:12'),
             mapOf<string, ActiveCopy>([[name2, ActiveCopy$({ role, definition })]]),
           ),
     ),
@@ -790,8 +792,8 @@ function finished({ state }: DirectorReading): boolean {
 }
 
 function roleOn({ state }: DirectorReading, node: NodeId, name2: string): number {
-  return has(valueAt(state.machines, node, '87:55'), name2)
-    ? valueAt(valueAt(state.machines, node, '87:75'), name2, '87:75').role
+  return has(valueAt(state.machines, node, '88:55'), name2)
+    ? valueAt(valueAt(state.machines, node, '88:75'), name2, '88:75').role
     : stopped
 }
 
@@ -827,8 +829,8 @@ function isFaulty({ config }: DirectorGiven, node: NodeId): boolean {
 function isActiveOnce(x: DirectorReading): boolean {
   const { config, state } = x
   return intersect(
-    keysOf(valueAt(state.machines, 1, '295:25')),
-    keysOf(valueAt(state.machines, 2, '295:45')),
+    keysOf(valueAt(state.machines, 1, '296:25')),
+    keysOf(valueAt(state.machines, 2, '296:45')),
   ).items.every(
     name2 => name2 !== 'replica' &&
       instancesOf(config.features) === 2 &&
@@ -841,7 +843,7 @@ function areOppositesApart(x: DirectorReading): boolean {
   return !keysOf(state.machines).items.some(
     a => keysOf(state.machines).items.some(
       b => roleOn(x, a, 'web') >= Math.max(started, ticketRole(config.features)) &&
-        has(valueAt(state.machines, b, '299:86'), 'replica')
+        has(valueAt(state.machines, b, '300:86'), 'replica')
     )
   )
 }
@@ -860,53 +862,53 @@ const settingsOfDirector: Settings<DirectorConfig> = {
 }
 
 const sitesOfDirector: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 125, column: 10, text: 'fencers == {} and not finished()', reason: 'the cluster is not at rest, or there is nothing left to do' },
-  /* 1 */ { kind: 'if', file, line: 127, column: 8, text: 'split' },
-  /* 2 */ { kind: 'assign', file, line: 128, column: 7, text: 'split := false', field: 'split' },
-  /* 3 */ { kind: 'if', file, line: 130, column: 15, text: 'booting != {}' },
-  /* 4 */ { kind: 'if', file, line: 132, column: 10, text: 'not begun' },
-  /* 5 */ { kind: 'assign', file, line: 139, column: 5, text: 'struck := true', field: 'struck' },
-  /* 6 */ { kind: 'assign', file, line: 148, column: 9, text: 'split := true', field: 'split' },
-  /* 7 */ { kind: 'assign', file, line: 158, column: 5, text: 'errands := []', field: 'errands' },
-  /* 8 */ { kind: 'assign', file, line: 163, column: 19, text: 'now := now + 100', field: 'now' },
-  /* 9 */ { kind: 'assign', file, line: 172, column: 5, text: 'errands := drop(errands, 1)', field: 'errands' },
-  /* 10 */ { kind: 'assign', file, line: 182, column: 5, text: 'booting := booting - { node }', field: 'booting' },
-  /* 11 */ { kind: 'assign', file, line: 183, column: 5, text: 'admitted := admitted + { node }', field: 'admitted' },
-  /* 12 */ { kind: 'assign', file, line: 185, column: 5, text: 'agents := { run for run in agents where run.node != node }', field: 'agents' },
-  /* 13 */ { kind: 'assign', file, line: 222, column: 5, text: 'agents := agents - { run }', field: 'agents' },
-  /* 14 */ { kind: 'if', file, line: 232, column: 8, text: 'not fails or job.task == taskMigrateTo' },
-  /* 15 */ { kind: 'if', file, line: 233, column: 8, text: 'fails' },
-  /* 16 */ { kind: 'assign', file, line: 234, column: 7, text: 'failuresLeft := failuresLeft - 1', field: 'failuresLeft' },
-  /* 17 */ { kind: 'if', file, line: 237, column: 8, text: 'job.task != taskNotify and (fails or code != exitOk and not isProbe(job))' },
-  /* 18 */ { kind: 'if', file, line: 238, column: 8, text: 'node in admitted' },
-  /* 19 */ { kind: 'if', file, line: 245, column: 8, text: 'task in { taskMonitor, taskNotify }' },
-  /* 20 */ { kind: 'if', file, line: 248, column: 8, text: 'task != taskStop and name not in machines[node]' },
-  /* 21 */ { kind: 'where', file, line: 250, column: 15, text: 't == taskStop' },
-  /* 22 */ { kind: 'where', file, line: 251, column: 15, text: 't == taskDemote' },
-  /* 23 */ { kind: 'where', file, line: 252, column: 15, text: 't == taskReloadAgent' },
-  /* 24 */ { kind: 'assign', file, line: 252, column: 39, text: 'machines[node][name].definition := run.definition', field: 'machines' },
-  /* 25 */ { kind: 'where', file, line: 253, column: 15, text: 't == taskMigrateTo' },
-  /* 26 */ { kind: 'if', file, line: 254, column: 12, text: 'otherThan(node) not in admitted' },
-  /* 27 */ { kind: 'if', file, line: 267, column: 8, text: 'name == "web" and task in { taskStop, taskStart }' },
-  /* 28 */ { kind: 'assign', file, line: 267, column: 60, text: 'ailing := ailing - { node }', field: 'ailing' },
-  /* 29 */ { kind: 'if', file, line: 268, column: 8, text: 'name != "web" or node not in ailing' },
-  /* 30 */ { kind: 'assign', file, line: 273, column: 5, text: 'scarred := scarred + { node }', field: 'scarred' },
-  /* 31 */ { kind: 'assign', file, line: 274, column: 5, text: 'ailing := ailing + { node }', field: 'ailing' },
-  /* 32 */ { kind: 'assign', file, line: 288, column: 5, text: 'machines[node] := if role == stopped then machines[node] - { name } else machines[node] + { name: ActiveCopy(role: role, definition: definition) }', field: 'machines' },
-  /* 33 */ { kind: 'when', file, line: 92, column: 10, text: 'size(admitted + booting) == 2', reason: 'a daemon has yet to restart' },
-  /* 34 */ { kind: 'assign', file, line: 98, column: 9, text: 'proposed := true', field: 'proposed' },
-  /* 35 */ { kind: 'assign', file, line: 177, column: 29, text: 'booting := booting + { node }', field: 'booting' },
-  /* 36 */ { kind: 'assign', file, line: 179, column: 5, text: 'fencers := if busy then fencers + { node } else fencers - { node }', field: 'fencers' },
-  /* 37 */ { kind: 'assign', file, line: 190, column: 5, text: 'admitted := admitted - { peer }', field: 'admitted' },
-  /* 38 */ { kind: 'assign', file, line: 191, column: 5, text: 'fencers := fencers - { peer }', field: 'fencers' },
-  /* 39 */ { kind: 'assign', file, line: 194, column: 5, text: 'machines[machine] := {}', field: 'machines' },
-  /* 40 */ { kind: 'assign', file, line: 195, column: 5, text: 'agents := { run for run in agents where run.node != machine }', field: 'agents' },
-  /* 41 */ { kind: 'assign', file, line: 196, column: 5, text: 'scarred := scarred - { machine }', field: 'scarred' },
-  /* 42 */ { kind: 'assign', file, line: 197, column: 5, text: 'ailing := ailing - { machine }', field: 'ailing' },
-  /* 43 */ { kind: 'assign', file, line: 204, column: 5, text: 'begun := true', field: 'begun' },
-  /* 44 */ { kind: 'assign', file, line: 205, column: 5, text: 'agents := agents + { AgentRun(node: node, job: job, definition: definition) }', field: 'agents' },
-  /* 45 */ { kind: 'if', file, line: 213, column: 8, text: 'job.task == taskStart and role == stopped' },
-  /* 46 */ { kind: 'if', file, line: 214, column: 8, text: 'job.task == taskPromote and role == started' },
+  /* 0 */ { kind: 'when', file, line: 126, column: 10, text: 'fencers == {} and not finished()', reason: 'the cluster is not at rest, or there is nothing left to do' },
+  /* 1 */ { kind: 'if', file, line: 128, column: 8, text: 'split' },
+  /* 2 */ { kind: 'assign', file, line: 129, column: 7, text: 'split := false', field: 'split' },
+  /* 3 */ { kind: 'if', file, line: 131, column: 15, text: 'booting != {}' },
+  /* 4 */ { kind: 'if', file, line: 133, column: 10, text: 'not begun' },
+  /* 5 */ { kind: 'assign', file, line: 140, column: 5, text: 'struck := true', field: 'struck' },
+  /* 6 */ { kind: 'assign', file, line: 149, column: 9, text: 'split := true', field: 'split' },
+  /* 7 */ { kind: 'assign', file, line: 159, column: 5, text: 'errands := []', field: 'errands' },
+  /* 8 */ { kind: 'assign', file, line: 164, column: 19, text: 'now := now + 100', field: 'now' },
+  /* 9 */ { kind: 'assign', file, line: 173, column: 5, text: 'errands := drop(errands, 1)', field: 'errands' },
+  /* 10 */ { kind: 'assign', file, line: 183, column: 5, text: 'booting := booting - { node }', field: 'booting' },
+  /* 11 */ { kind: 'assign', file, line: 184, column: 5, text: 'admitted := admitted + { node }', field: 'admitted' },
+  /* 12 */ { kind: 'assign', file, line: 186, column: 5, text: 'agents := { run for run in agents where run.node != node }', field: 'agents' },
+  /* 13 */ { kind: 'assign', file, line: 223, column: 5, text: 'agents := agents - { run }', field: 'agents' },
+  /* 14 */ { kind: 'if', file, line: 233, column: 8, text: 'not fails or job.task == taskMigrateTo' },
+  /* 15 */ { kind: 'if', file, line: 234, column: 8, text: 'fails' },
+  /* 16 */ { kind: 'assign', file, line: 235, column: 7, text: 'failuresLeft := failuresLeft - 1', field: 'failuresLeft' },
+  /* 17 */ { kind: 'if', file, line: 238, column: 8, text: 'job.task != taskNotify and (fails or code != exitOk and not isProbe(job))' },
+  /* 18 */ { kind: 'if', file, line: 239, column: 8, text: 'node in admitted' },
+  /* 19 */ { kind: 'if', file, line: 246, column: 8, text: 'task in { taskMonitor, taskNotify }' },
+  /* 20 */ { kind: 'if', file, line: 249, column: 8, text: 'task != taskStop and name not in machines[node]' },
+  /* 21 */ { kind: 'where', file, line: 251, column: 15, text: 't == taskStop' },
+  /* 22 */ { kind: 'where', file, line: 252, column: 15, text: 't == taskDemote' },
+  /* 23 */ { kind: 'where', file, line: 253, column: 15, text: 't == taskReloadAgent' },
+  /* 24 */ { kind: 'assign', file, line: 253, column: 39, text: 'machines[node][name].definition := run.definition', field: 'machines' },
+  /* 25 */ { kind: 'where', file, line: 254, column: 15, text: 't == taskMigrateTo' },
+  /* 26 */ { kind: 'if', file, line: 255, column: 12, text: 'otherThan(node) not in admitted' },
+  /* 27 */ { kind: 'if', file, line: 268, column: 8, text: 'name == "web" and task in { taskStop, taskStart }' },
+  /* 28 */ { kind: 'assign', file, line: 268, column: 60, text: 'ailing := ailing - { node }', field: 'ailing' },
+  /* 29 */ { kind: 'if', file, line: 269, column: 8, text: 'name != "web" or node not in ailing' },
+  /* 30 */ { kind: 'assign', file, line: 274, column: 5, text: 'scarred := scarred + { node }', field: 'scarred' },
+  /* 31 */ { kind: 'assign', file, line: 275, column: 5, text: 'ailing := ailing + { node }', field: 'ailing' },
+  /* 32 */ { kind: 'assign', file, line: 289, column: 5, text: 'machines[node] := if role == stopped then machines[node] - { name } else machines[node] + { name: ActiveCopy(role: role, definition: definition) }', field: 'machines' },
+  /* 33 */ { kind: 'when', file, line: 93, column: 10, text: 'size(admitted + booting) == 2', reason: 'a daemon has yet to restart' },
+  /* 34 */ { kind: 'assign', file, line: 99, column: 9, text: 'proposed := true', field: 'proposed' },
+  /* 35 */ { kind: 'assign', file, line: 178, column: 29, text: 'booting := booting + { node }', field: 'booting' },
+  /* 36 */ { kind: 'assign', file, line: 180, column: 5, text: 'fencers := if busy then fencers + { node } else fencers - { node }', field: 'fencers' },
+  /* 37 */ { kind: 'assign', file, line: 191, column: 5, text: 'admitted := admitted - { peer }', field: 'admitted' },
+  /* 38 */ { kind: 'assign', file, line: 192, column: 5, text: 'fencers := fencers - { peer }', field: 'fencers' },
+  /* 39 */ { kind: 'assign', file, line: 195, column: 5, text: 'machines[machine] := {}', field: 'machines' },
+  /* 40 */ { kind: 'assign', file, line: 196, column: 5, text: 'agents := { run for run in agents where run.node != machine }', field: 'agents' },
+  /* 41 */ { kind: 'assign', file, line: 197, column: 5, text: 'scarred := scarred - { machine }', field: 'scarred' },
+  /* 42 */ { kind: 'assign', file, line: 198, column: 5, text: 'ailing := ailing - { machine }', field: 'ailing' },
+  /* 43 */ { kind: 'assign', file, line: 205, column: 5, text: 'begun := true', field: 'begun' },
+  /* 44 */ { kind: 'assign', file, line: 206, column: 5, text: 'agents := agents + { AgentRun(node: node, job: job, definition: definition) }', field: 'agents' },
+  /* 45 */ { kind: 'if', file, line: 214, column: 8, text: 'job.task == taskStart and role == stopped' },
+  /* 46 */ { kind: 'if', file, line: 215, column: 8, text: 'job.task == taskPromote and role == started' },
 ]
 
 const rulesOfDirector: Rules<DirectorConfig, DirectorState> = {
@@ -971,7 +973,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
     AgentBeganShape,
   ],
   sites: sitesOfDirector,
-  choosesAt: 'spec/cluster/models/pairwise/world.mu:93',
+  choosesAt: 'spec/cluster/models/pairwise/world.mu:94',
   rules: rulesOfDirector,
   configure: (self, given) => configure(settingsOfDirector, self, given),
   initial: (context, kept) => firstState(rulesOfDirector, context, kept),
@@ -1106,10 +1108,10 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
       }),
     }))
   } else if (errand === 'Relocate') {
-    x.emit(SubmitRequest$({
-      kind: 'Ask',
+    x.emit(ChangeCib$({
+      kind: 'ChangeCib',
       id: 2,
-      order: Configure$({ kind: 'Configure', cluster: clusterWith(config.features, true), changed }),
+      change: Whole$({ kind: 'Whole', cluster: clusterWith(config.features, true), changed }),
     }))
   } else {
     x.emit(SubmitRequest$({
@@ -1137,7 +1139,7 @@ function onPlanned(x: DirectedHostWork, { cluster }: Planned): void {
 
 function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): void {
   const { config, state } = x
-  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '350:39').definition === state.configured
+  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '348:39').definition === state.configured
   x.emit(ParametersCompared$({
     kind: 'ParametersCompared',
     job,
@@ -1206,18 +1208,18 @@ const settingsOfDirectedHost: Settings<DirectedHostConfig> = {
 }
 
 const sitesOfDirectedHost: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 383, column: 8, text: 'busy != awaitsDevice' },
-  /* 1 */ { kind: 'assign', file, line: 384, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
-  /* 2 */ { kind: 'assign', file, line: 320, column: 5, text: 'active := copies', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 321, column: 5, text: 'now := time', field: 'now' },
-  /* 4 */ { kind: 'if', file, line: 328, column: 8, text: 'active != {}' },
-  /* 5 */ { kind: 'assign', file, line: 346, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 6 */ { kind: 'assign', file, line: 347, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 7 */ { kind: 'assign', file, line: 348, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 8 */ { kind: 'if', file, line: 359, column: 8, text: 'job.name == "web" and job.task != taskNotify' },
-  /* 9 */ { kind: 'assign', file, line: 360, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
-  /* 10 */ { kind: 'if', file, line: 362, column: 8, text: 'job.interval > 0 or job.task == taskExpect' },
-  /* 11 */ { kind: 'assign', file, line: 376, column: 5, text: 'active := copies', field: 'active' },
+  /* 0 */ { kind: 'if', file, line: 381, column: 8, text: 'busy != awaitsDevice' },
+  /* 1 */ { kind: 'assign', file, line: 382, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
+  /* 2 */ { kind: 'assign', file, line: 321, column: 5, text: 'active := copies', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 322, column: 5, text: 'now := time', field: 'now' },
+  /* 4 */ { kind: 'if', file, line: 329, column: 8, text: 'active != {}' },
+  /* 5 */ { kind: 'assign', file, line: 344, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 6 */ { kind: 'assign', file, line: 345, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 7 */ { kind: 'assign', file, line: 346, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 8 */ { kind: 'if', file, line: 357, column: 8, text: 'job.name == "web" and job.task != taskNotify' },
+  /* 9 */ { kind: 'assign', file, line: 358, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
+  /* 10 */ { kind: 'if', file, line: 360, column: 8, text: 'job.interval > 0 or job.task == taskExpect' },
+  /* 11 */ { kind: 'assign', file, line: 374, column: 5, text: 'active := copies', field: 'active' },
 ]
 
 const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
@@ -1243,6 +1245,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     | ActiveSinceBoot
     | JoinRing
     | SubmitRequest
+    | ChangeCib
     | ParametersCompared
     | ClockRead
     | AgentExited,
@@ -1275,6 +1278,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     ActiveSinceBootShape,
     JoinRingShape,
     SubmitRequestShape,
+    ChangeCibShape,
     ParametersComparedShape,
     ClockReadShape,
     AgentExitedShape,

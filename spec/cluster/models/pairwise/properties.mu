@@ -7,7 +7,7 @@ use policy/state: promoted
 use cluster/controller: Controller
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/fence-levels: Topology
-use cluster/messages: reportIn, Announce
+use cluster/messages: Announce
 use cluster/outcomes: isProbe, mayRun
 use cluster/planner: planTransition
 use cluster/properties: ChangesKept, FencedIsOff, SoundPlans
@@ -32,7 +32,7 @@ monitor Restraint {
     attempts := {}
   }
   on Announce(msg) at node {
-    when msg == PauseOver or msg is ClockTick(_) or reportIn(msg) != None else "the message is no event"
+    when msg == PauseOver or msg is ClockTick(_) or msg is StatusReport(_, _, _) else "the message is no event"
     noteEvent()
     attempts := {}
   }
@@ -107,8 +107,9 @@ model Pairwise {
       unfences: true,
       topology: Topology(levels: [], devices: [working])
     },
-    Controller { initial: clusterWith(Features(failing: "none"), false), carriesRoles: true },
-    DirectedHost { features: Features(failing: "none") }
+    Controller { initial: clusterWith(Features(failing: "none"), false), comparesPlans: false },
+    DirectedHost { features: Features(failing: "none") },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of DirectedRoom { Director { features: Features(failing: "none") } }
   world {

@@ -27,6 +27,7 @@ use cluster/models/abstract-ring: Gone, JoinRing, KillAll, KillDaemon, Mend, Ord
   RoomPort, Unplug
 use cluster/models/pairwise/features: Errand, Features, clusterWith, errandsFor, instancesOf, ticketRole
 use cluster/models/world: labelIn, probe
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 /// An active resource, and the label of the parameters that it runs with.
 type ActiveCopy = { role: int, definition: text }
@@ -335,10 +336,7 @@ machine DirectedHost {
     let changed: set<text> = if config.features.change == "none" then {} else { "web" }
     match errand {
       Refresh => emit SubmitRequest(id: 1, order: CleanUp(CleanupRequest(resource: Some("web"), refresh: true)))
-      Relocate => emit SubmitRequest(
-        id: 2,
-        order: Configure(cluster: clusterWith(config.features, true), changed: changed)
-      )
+      Relocate => emit ChangeCib(id: 2, change: Whole(clusterWith(config.features, true), changed: changed))
       _ => emit SubmitRequest(id: 3, order: SetTicket(ticket: "shop", granted: errand == GrantTicket, standby: false))
     }
   }
@@ -385,5 +383,6 @@ machine DirectedHost {
   }
 }
 
-stack DirectedNode = RoomPort, CibStore, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, DirectedHost
+stack DirectedNode = RoomPort, CibStore, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, DirectedHost
 stack DirectedRoom = Room, Director

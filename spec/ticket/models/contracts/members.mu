@@ -24,7 +24,7 @@ fn offered(all: list<OverAnyLease>): map<Node, Standing> =
   }
 
 model ListRules {
-  nodes old: 3 of OverAnyLease { MemberHost { first: three } }
+  nodes old: 3 of OverAnyLease { MemberHost { first: three }, RegistryMembers { callsRoll: false } }
   world {
     links stream, one order
   }
@@ -62,7 +62,7 @@ model ListShrinks of ListRules {
 /// A single member grows to four, with leases from lists of each size.
 model ListGrows of ListRules {
   nodes old: 1 { MemberHost { first: { 1 } } }
-  nodes new: 3 of OverAnyLease { MemberHost { first: { 1, 2, 3, 4 } } }
+  nodes new: 3 of OverAnyLease { MemberHost { first: { 1, 2, 3, 4 } }, RegistryMembers { callsRoll: false } }
   world {
     operator Promise(site in { 1, 2 }, answers in { true }) at any node <= 2
     operator Obtain at { 1, 2 } <= 3
@@ -76,7 +76,7 @@ model ListGrows of ListRules {
 /// For steered walks: four members with any files, and with all faults.
 model ListDeep of ListRules {
   nodes old: 3
-  nodes new: 1 of OverAnyLease { MemberHost { first: { 1, 2, 3, 4 } } }
+  nodes new: 1 of OverAnyLease { MemberHost { first: { 1, 2, 3, 4 } }, RegistryMembers { callsRoll: false } }
   world {
     links datagram, lossy, duplicating <= 100
     partitions
@@ -126,7 +126,6 @@ model LeaseContractRules {
     AnyList { first: three, sites: { 1, 2 } },
     FirstGrant { at: Some(1) }
   }
-  deployed settings
   world {
     links stream, delay 0s .. 0s
     clocks timed, tick 1s

@@ -27,7 +27,6 @@ monitor QuorumContract {
 
 model QuorumOfThree of Conf {
   nodes 3 of Advised { Votequorum { votes: { n: 1 for n in nodes } } }
-  deployed settings
   world { partitions <= 2  crashes <= 2 }
   monitors Formed, QuorumContract, QuorumOfItsRing
   always decidedInTime: forall n in alive: n.Sync.phase != Idle or n.id not in QuorumContract.undecided

@@ -138,7 +138,6 @@ fn callers(all: list<VoteClients>, caller: Node?): list<VoteClients> =
 
 model CallRules {
   nodes 2 of VoteClients { Votequorum { votes: { n: 1 for n in nodes }, steadyDevice: true } }
-  deployed settings
   world {
     views Regular, Multicast, Deliver
   }

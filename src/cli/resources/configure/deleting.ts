@@ -1,7 +1,6 @@
 // The client's part in the deletion of active resources. The cluster stops them by itself (see `spec/cluster/deletions.mu`).
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { deletionProtocol } from '../../../../gen/cluster/versions.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { handedOver } from '../../../policy/edits/succession.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
@@ -9,28 +8,19 @@ import { pendingText } from '../../../runtime/resources/operator/wait.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../runtime/resources/status.ts'
 import { type Ask, requestTimeoutMs } from '../../shared/live.ts'
 
-export interface Stops {
-  /** The resources that have to stop. Fence devices are not among them, since they end with their configuration. */
-  readonly active: readonly string[]
-  /** False while a member runs a release that stops deleted resources in no order. */
-  readonly areOrdered: boolean
-}
-
-export const noStops: Stops = { active: [], areOrdered: true }
-
 function activeAmong({ resources }: ResourcesStatus, ids: readonly string[]): ResourceStatus[] {
   return resources.filter(
     one => ids.includes(one.name) && one.on.length + one.doing.length > 0 && !one.agent.startsWith('stonith:'),
   )
 }
 
-/** Refuses to delete a resource that the cluster cannot stop. */
-export async function stopsFor(node: Ask, deleted: readonly string[]): Promise<Stops> {
-  if (deleted.length === 0) return noStops
+/** The resources that have to stop, apart from fence devices, which end with their configuration. Refuses one that cannot be stopped. */
+export async function stopsFor(node: Ask, deleted: readonly string[]): Promise<readonly string[]> {
+  if (deleted.length === 0) return []
   const status = await statusOnRing(node)
   const active = activeAmong(status, deleted)
   const held = active.find(one => one.unmanaged || one.blocked)
-  if (!held) return { active: active.map(one => one.name), areOrdered: (status.protocol as number) >= deletionProtocol }
+  if (!held) return active.map(one => one.name)
   const why = held.blocked ? 'blocked after a failure' : 'unmanaged or in maintenance'
   throw new Refusal(
     `${held.name} is ${why}, so it cannot be stopped. To delete it all the same, use --no-stop. ` +

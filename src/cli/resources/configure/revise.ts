@@ -1,16 +1,14 @@
 import { differenceOf } from '../../../formats/cib/crm/difference.ts'
 import { schemaErrors } from '../../../formats/cib/schema/validate.ts'
 import { descendants } from '../../../formats/cib/text/elements.ts'
-import { printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
+import { readVerbatim } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { fitted } from '../../../policy/edits/fit.ts'
 import { emptiedSections } from '../../../policy/edits/losses.ts'
-import { disabled } from '../../../policy/edits/roles.ts'
 import { devicesIn } from '../../../policy/edits/structure.ts'
-import { type Agreed, patchBetween, rebased, type Store, swapped } from '../../../policy/edits/swap.ts'
-import { type Edit, idOf, membersOf, withSection } from '../../../policy/edits/tree.ts'
+import { patchBetween, type Store, swapped } from '../../../policy/edits/swap.ts'
+import { type Edit, idOf, membersOf } from '../../../policy/edits/tree.ts'
 import { heldBackByTickets } from '../../../policy/held-by-tickets.ts'
-import { WrongRequest } from '../../../policy/wrong-request.ts'
 import { isRefusal, Refusal } from '../../../runtime/control/control.ts'
 import { type Ask, cibIn, type NodeRequest, Unreachable } from '../../shared/live.ts'
 import {
@@ -24,7 +22,7 @@ import {
 } from '../change.ts'
 import { started, stranded } from '../goals.ts'
 import { Agents } from './agents.ts'
-import { noStops, refuseHandover, type Stops, stopsFor, whyNotStopped } from './deleting.ts'
+import { refuseHandover, stopsFor, whyNotStopped } from './deleting.ts'
 import { type Mistake, newMistakes } from './mistakes.ts'
 
 export interface ReviseOptions extends ChangeOptions {
@@ -92,8 +90,9 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
   const revised = revisedBetween(before, after)
   const { deleted } = revised
   const emptied = confirm && revised.changed ? emptiedSections(before, after, deleted) : []
-  const stops = (): Promise<Stops> => (options.stop === false ? Promise.resolve(noStops) : stopsFor(node, deleted))
-  const expected = await stops()
+  const stops = (): Promise<readonly string[]> =>
+    options.stop === false ? Promise.resolve([]) : stopsFor(node, deleted)
+  await stops()
   const request: NodeRequest = { do: 'cib-patch', patch: patchBetween(before, after), summary }
 
   async function make(): Promise<ChangeResult> {
@@ -103,10 +102,8 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
       await cibChange(trial, undefined, 'checked').make(node).catch(unlessStale)
       await confirm?.({ deleted, emptied })
     }
-    const { active, areOrdered } = await stops()
-    const agreed = { before, after, edit }
-    if (!areOrdered && active.length > 0) return afterDisabling(node, agreed, active, summary, options)
-    const made = await swapped(storeAt(node, summary), agreed)
+    const active = await stops()
+    const made = await swapped(storeAt(node, summary), { before, after, edit })
     const stored = `The change is stored as epoch ${made.epoch}`
     if (active.length === 0) return made
     const problem = await whyNotStopped(node, active, timeoutMsOf(options)).catch((error: Error) => {
@@ -122,11 +119,7 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
   const change: Change = {
     revised,
     make,
-    propose: async (_, live) => ({
-      ...(revised.changed && (await cibChange(request).propose(node, live))),
-      ...(!expected.areOrdered &&
-        expected.active.length > 0 && { interim: cibIn(printVerbatim(expected.active.reduce(disabled, before))) }),
-    }),
+    propose: async (_, live) => (revised.changed ? cibChange(request).propose(node, live) : {}),
     unmet: (was, now) => {
       const waiting = heldBackByTickets(
         after,
@@ -188,40 +181,6 @@ function storeAt(node: Ask, summary: string): Store<ChangeResult> {
 function unlessStale(error: unknown): undefined {
   if (isRefusal(error, 'stale')) return undefined
   throw error
-}
-
-/** During a rolling upgrade, only a change that disables the resources stops them in their order. */
-async function afterDisabling(
-  node: Ask,
-  agreed: Agreed,
-  active: readonly string[],
-  summary: string,
-  options: ReviseOptions,
-): Promise<ChangeResult> {
-  const disabling: Edit = root => fitted(active.reduce(disabled, root), root)
-  const stopped = disabling(agreed.before)
-  const first = { before: agreed.before, after: stopped, edit: disabling }
-  await swapped(storeAt(node, `disable ${active.join(', ')} before deletion`), first)
-  try {
-    const problem = await whyNotStopped(node, active, timeoutMsOf(options))
-    if (problem !== undefined) throw new Refusal(problem)
-    // The edit must not take the first change for an operator's, and keep it.
-    const edit: Edit = root => agreed.edit(withResourcesOf(agreed.before, root, stopped))
-    const now = await storedCib(node)
-    const after = rebased({ before: stopped, after: agreed.after, edit }, now)
-    return await swapped(storeAt(node, summary), { before: now, after, edit })
-  } catch (error) {
-    if (!(error instanceof Refusal || error instanceof WrongRequest)) throw error
-    throw new Refusal(`${error.message}\nDisabled, but not deleted: ${active.join(', ')}`)
-  }
-}
-
-/** `root` with the resources of `original`, provided that its own are still those of `expected`. */
-function withResourcesOf(original: Element, root: Element, expected: Element): Element {
-  const sectionOf = (cib: Element): Element => within(cib, 'configuration', 'resources') as Element
-  if (printVerbatim(sectionOf(root)) !== printVerbatim(sectionOf(expected)))
-    throw new Refusal('the resources have been changed meanwhile')
-  return withSection(root, 'resources', () => sectionOf(original).children)
 }
 
 /** Makes a change of an older command warn of the parameters that `revise` would refuse. */

@@ -5,7 +5,7 @@ import { newMaskErrors } from '../../../formats/cib/crm/masks.ts'
 import { printVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { keepingLabels } from '../../../policy/edits/authorship.ts'
-import { clusterDelta, expandedSize, sourceDelta } from '../../../spec-loader/externs/cib-delta.ts'
+import { clusterDelta, sourceDelta } from '../../../spec-loader/externs/cib-delta.ts'
 import type { Failure } from '../../protocol/errors.ts'
 import { printable } from '../agents/results.ts'
 import type { Executor } from '../agents/run.ts'
@@ -18,7 +18,7 @@ import { agentMetadata } from '../metadata.ts'
 import { withNodesOf } from '../node-names.ts'
 import { slowMembersMs } from '../patience.ts'
 import type { CostCheck } from '../planning/plan-cost.ts'
-import { listedSatellites, namedSatellites, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
+import { listedSatellites, namedSatellites, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
 import { deletionWarnings } from '../safeguards.ts'
 import { lostBanWarnings } from './changes.ts'
@@ -89,8 +89,6 @@ interface EditorOptions {
 /** If preparing a change blocks the event loop for longer than this, the editor pauses for this time before sending it. */
 const maxStallMs = 200
 const maxSummaryLength = 200
-/** The stored size of a revision with a name: an edit adds one to the history, and one for each resource that it redefines. */
-const bytesPerEntry = 100
 
 export function createEditor(
   { node, state, members, patience, checkCost, beforeChange, revise, supply }: EditorOptions,
@@ -121,7 +119,7 @@ export function createEditor(
       isListed: id => isListed(id) || before.cluster.hosts.has(id),
     })
     if ('error' in made) return made
-    const obstacle = whyNotRemoved(cluster(), made.cluster) ?? whyNotAdded(node, state(), made.cluster)
+    const obstacle = whyNotRemoved(cluster(), made.cluster)
     if (obstacle !== undefined) return { error: obstacle }
     const missing = missingAgents(before.cluster, made.cluster, executor)
     if (checkAgents && missing.length > 0)
@@ -134,8 +132,7 @@ export function createEditor(
     const warnings = [...made.warnings, ...missing, ...abandoned, ...(whole ? lostBanWarnings(root, result) : [])]
     const delta = clusterDelta(ClusterShape, before.cluster, made.cluster)
     const undo = sourceDelta(made.cluster.source, before.cluster.source)
-    const bytes = expandedSize(delta) + undo.length + bytesPerEntry * (made.changed.size + 1) + maxSummaryLength
-    return { ...made, warnings, result, content: rec({ kind: 'Delta', ...delta }), undo, bytes }
+    return { ...made, warnings, result, content: rec({ kind: 'Delta', ...delta }), undo }
   }
 
   /** Compiling, trying and applying a large CIB each delay the Totem token. The pause lets it circulate in between. */
@@ -177,7 +174,7 @@ export function createEditor(
     const isAmbiguous = request.epoch === epoch && epochs.isReused(epoch)
     const proposal = outdated ? unchanged : isAmbiguous ? renumbered(before.cluster) : await prepare(before, request)
     if ('error' in proposal) return proposal
-    const { content, changed, undo, warnings, bytes } = proposal
+    const { content, changed, undo, warnings } = proposal
     const summary = printable(isAmbiguous ? 'a new epoch, without a change' : request.summary).slice(
       0,
       maxSummaryLength,
@@ -192,7 +189,7 @@ export function createEditor(
     const result = supplies
       ? await supply(proposal.cluster)
       : await revise(
-          rec({ token, base, content, changed, resolves: !isAmbiguous && (request.whole ?? false), remark, bytes }),
+          rec({ token, base, content, changed, resolves: !isAmbiguous && (request.whole ?? false), remark, bytes: 0 }),
         )
     if ('error' in result) return result.code === 'stale' ? undefined : result
     // An empty change is confirmed once all members have saved the CIB.
@@ -255,12 +252,12 @@ function stale(request: EditRequest, epoch: number): Refused {
   }
 }
 
-const unchanged = { content: rec({ kind: 'Unchanged' }), changed: setOf<string>([]), undo: '', bytes: 0, warnings: [] }
+const unchanged = { content: rec({ kind: 'Unchanged' }), changed: setOf<string>([]), undo: '', warnings: [] }
 
 function renumbered(cluster: Cluster): typeof unchanged {
   const content = rec({ kind: 'Delta', ...clusterDelta(ClusterShape, cluster, cluster) })
   const undo = sourceDelta(cluster.source, cluster.source)
-  return { ...unchanged, content, undo, bytes: bytesPerEntry + maxSummaryLength }
+  return { ...unchanged, content, undo }
 }
 
 const maxNamed = 10

@@ -47,13 +47,6 @@ export function whyNotUnlisted(node: Node, state: NodeState, next?: Listed, inFo
   return `the CIB still has ${names}: stop or fence a satellite, delete it from the CIB, and only then from ${next.file}`
 }
 
-/** Refuses satellites while a ring node runs an older release, since the controllers would stall until it was upgraded. */
-export function whyNotAdded(node: Node, state: NodeState, after: Cluster): string | undefined {
-  const unable = machineState(node, state, 'Versions')?.unable.items ?? []
-  if (unable.length === 0 || satellitesOf(after).size === 0) return undefined
-  return `upgrade ${abridgedList(unable.map(id => nameIn(after, id)))} first: satellites in the CIB need this release on every ring node`
-}
-
 /** The satellites that are in their grace period. */
 export function awaitedSatellites(node: Node, state: NodeState): readonly NodeId[] {
   return machineState(node, state, 'RemoteNodes')?.timed.size

@@ -76,12 +76,10 @@ export async function changeByHand(
     return 'error' in result || !isManaged() ? result : { error: `the member of ${ticket} still runs: stop it first` }
   }
   const grant = leases().grants.get(ticket) ?? null
-  const decision = decideByHand(ticket, actions[action] as HandAction, grant, isManaged(), controller().ringProtocol)
+  const decision = decideByHand(ticket, actions[action] as HandAction, grant, isManaged())
   switch (decision.kind) {
     case 'ManagedByMember':
       return { error: managedText(ticket) }
-    case 'OlderRing':
-      return { error: 'tickets can be handled by hand once all nodes run release 0.6.0 or later' }
     case 'NotGrantedHere':
       return { error: `${ticket} is not granted to this site` }
     case 'OrderByHand': {
