@@ -58,6 +58,10 @@ monitor SoundPlans {
   on PlanFailed at node { assert plansSucceed: false }
   on PlansDiffer at node { assert samePlans: false }
 }
+/// For models in which the gate may refuse, or plans may differ. Without it, the controller would survive a runtime error unnoticed.
+monitor NoFailedPlan {
+  on PlanFailed at node { assert plansSucceed: false }
+}
 
 // ---------------------------------------------------------------- 2. No acknowledged change is reverted
 

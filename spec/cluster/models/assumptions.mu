@@ -9,7 +9,7 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/messages: Cluster, SubmitRequest
-use cluster/properties: Activated, ActiveOnce, Deactivated, FencedIsOff
+use cluster/properties: NoFailedPlan, Activated, ActiveOnce, Deactivated, FencedIsOff
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Kill, RoomPort, Rooms, outdatedList
 use cluster/models/cibs: set, sized, value, withOption
@@ -51,7 +51,7 @@ model AssumptionsMet of ClusterGuarantees {
     operator Kill at { 1 } <= 1
     operator Command(wish in { Standby }) at { 1 } <= 1
   }
-  monitors ActiveOnce, FencedIsOff
+  monitors ActiveOnce, FencedIsOff, NoFailedPlan
   always eventually recovers: exists n in members: n.up and n.Trials.active
   expect holds, distinct 189
 }

@@ -1,6 +1,6 @@
 /// Checks `cluster/replication/commits`: a change that a fault interrupts does not appear after the cluster has done without it.
 
-use cluster/properties: ChangesKept, InForce
+use cluster/properties: NoFailedPlan, ChangesKept, InForce
 use cluster/revisions: Revision
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Mend, Part, Tear
 use cluster/models/cibs: bare
@@ -26,7 +26,7 @@ model AbandonedChange of ClusterGuarantees {
     operator Mend at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  monitors ChangesKept, NoRevival
+  monitors ChangesKept, NoRevival, NoFailedPlan
   sometimes abandoned: 1.withAbandonedChanges == { 1 }
   expect holds, distinct 235_126
 }
@@ -51,7 +51,7 @@ model CommittedOnOneDisk of AbandonedAtRestart {
     operator Kill at { 1 } <= 1
     operator LoseDisk(blank in { true, false }) at { 2 } <= 1
   }
-  monitors ChangesKept
+  monitors ChangesKept, NoFailedPlan
   sometimes abandoned: true
   sometimes missed: Replace in 1.acknowledged and not 1.up and 3.writable and 3.revision.epoch == 0
   expect holds, distinct 13_756

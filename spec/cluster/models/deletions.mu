@@ -11,7 +11,7 @@ use cluster/leases: Leases
 use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, RunAgent, SubmitRequest,
   TicketStopped
 use cluster/outcomes: AgentResult, Job
-use cluster/properties: ChangesKept
+use cluster/properties: NoFailedPlan, ChangesKept
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, RoomPort, Rooms
 use cluster/models/cibs: preferringB, sized, ticketed, value, withOption
@@ -105,7 +105,7 @@ model GroupDeleted {
     operator Kill at members <= 1
     operator Command(wish in { Replace }) at members <= 1
   }
-  monitors ChangesKept
+  monitors ChangesKept, NoFailedPlan
   fair weak deliver, restarts
   fair strong timers
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == size(members)
@@ -184,6 +184,7 @@ model MemberRenamedTwice {
     timers early <= 0
     operator Rename at members <= 2
   }
+  monitors NoFailedPlan
   begins settled: 1.idle and 1.Services.active == { "files", "web" }
   always carriedOut: 1.idle implies 1.Services.active == { "files", "web" }
   sometimes renamed: "volume" in 1.started

@@ -10,7 +10,7 @@ use cluster/gate: ActivationRefused
 use cluster/leases: Leases
 use cluster/messages: Announced
 use cluster/outcomes: AgentResult, Job
-use cluster/properties: ActiveOnce, SoundPlans
+use cluster/properties: NoFailedPlan, ActiveOnce, SoundPlans
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms
 use cluster/models/cibs: frozen, preferringB, sized
@@ -39,7 +39,7 @@ model ArbitraryStart of Pairwise {
     DirectedHost { features: failingStop }
   }
   nodes room { Director { features: failingStop, proposals: { startWeb() } } }
-  monitors Refusals
+  monitors Refusals, NoFailedPlan
   always eventually recovers: true
   sometimes refuses: Refusals.any
   sometimes admits: 3.proposed and not Refusals.any and exists run in 3.agents: run.node == 2 and run.job == startWeb()
@@ -146,7 +146,7 @@ model ReplicasDiverge of ClusterGuarantees {
     operator Mislead at { 2 } <= 1
     operator Command(wish in { Standby }) at { 1 } <= 1
   }
-  monitors ActiveOnce
+  monitors ActiveOnce, NoFailedPlan
   sometimes notices: 1.dissenter == Some(2)
   always eventually agreeAgain: 1.idle and 2.idle and size(ActiveOnce.active) == 1
   expect holds

@@ -1,6 +1,7 @@
 /// The nodelist and the real controller on three nodes, whose operator edits their files one by one. Node 3 is listed and
 /// delisted. Node 4 is in the CIB and node 5 is not; both are listed, and never start.
 
+use cluster/properties: NoFailedPlan
 use policy/ocf: statusDone
 use totem/types: Ring, Regular, SyncDone
 use votequorum/messages: QuorumChanged
@@ -165,7 +166,7 @@ model NodelistRules {
   world {
     views View, Multicast, Deliver
   }
-  monitors NodelistLaws
+  monitors NodelistLaws, NoFailedPlan
   /// NL1, NL4: a node that never starts is neither added nor removed.
   always unseenAsTheyWere: forall n in alive: keys(n.replica.cluster.hosts) - { 3 } == { 1, 2, 4 }
   /// NL5: a removed node leaves no entry in the CIB and no delisting.
@@ -222,6 +223,6 @@ model NodelistOff of NodelistRules {
     }
     operator Edited(edit in { With, Newer }) at { 1 } <= 2
   }
-  monitors Silence
+  monitors Silence, NoFailedPlan
   expect holds, distinct 220
 }

@@ -1,5 +1,6 @@
 /// Recovery hints on a satellite, for the group of `cluster/models/recovery`.
 
+use cluster/properties: NoFailedPlan
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/messages: Cluster
@@ -43,7 +44,7 @@ model RemoteSettles {
     }
     operator Snap at satellite <= 1
   }
-  monitors Announcements
+  monitors Announcements, NoFailedPlan
   begins runs: "service" in 1.active and 3.Controller.idle
   fair weak deliver
   fair strong timers

@@ -1,7 +1,7 @@
 /// Nodes that return after their fencing, with what they have stored before it.
 
 use cluster/fencer: CallFenceAgent, FencingOver
-use cluster/properties: PoweredOn
+use cluster/properties: NoFailedPlan, PoweredOn
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, Rooms
 use cluster/models/cibs: sized
 use cluster/models/world: Controlled
@@ -35,7 +35,7 @@ model CompanionsFenced {
     restarts
     operator Part(alone in { 1 }) at room <= 1
   }
-  monitors FencedOnce
+  monitors FencedOnce, NoFailedPlan
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
   sometimes oneReturns: 1.idle and 1.replica.cluster.cib.quorate and 1.Controller.members == { 1, 2 } and not 3.up
   expect holds, distinct 145_919

@@ -1,5 +1,6 @@
 /// What a site knows of its ticket member, and tickets that an operator handles without one.
 
+use cluster/properties: NoFailedPlan
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/leases: Leases
@@ -47,6 +48,7 @@ model TicketMemberKnown {
       run Mend at 3
     }
   }
+  monitors NoFailedPlan
   begins acts: forall n in members: n.Controller.phase == Acting and size(n.Controller.members) == 2
   fair weak deliver
   always eventually knownToAll: 3.rings[1] == 3.rings[2] implies 1.managedTickets == 2.managedTickets
@@ -68,6 +70,7 @@ model TicketsByHand {
     operator TakeTicket at { 1 } <= 1
     operator ActivateTicket at { 2 } <= 1
   }
+  monitors NoFailedPlan
   begins acts: forall n in members: n.Controller.phase == Acting and size(n.Controller.members) == 2
   always staysRevoked: forall n in members: n.taken implies n.grants == {}
   sometimes granted: 2.grants != {}

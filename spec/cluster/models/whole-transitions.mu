@@ -1,6 +1,7 @@
 /// Without a fault or a command, a transition runs to its end, even if another one has to follow. A plan that is made halfway differs
 /// from the dry run: a resource that has stopped for a restart has lost its stickiness, and may move.
 
+use cluster/properties: NoFailedPlan
 use cluster/dry-runs: RoleChange, changesRole
 use cluster/messages: Execute, Planned
 use cluster/steps: stepsIn
@@ -40,7 +41,7 @@ model ReloadAfterDemotion {
   world {
     links stream, one order
   }
-  monitors WholeTransitions
+  monitors WholeTransitions, NoFailedPlan
   fair weak deliver
   fair strong timers
   always eventually reloads:

@@ -53,7 +53,8 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
   const votes = nodes.map((node, i) => `${i + 1}: ${node.votes}`)
   const settings = [
     `votes: { ${votes.join(', ')} }`,
-    ...(late ? ['speaking: InTurn'] : []),
+    // These models have an abstract membership, without the machine `Sync` that the deployed value waits for.
+    `speaking: ${late ? 'InTurn' : 'AtOnce'}`,
     ...(promises === 'corosync31' ? ['promises: Corosync31'] : []),
     ...settingsOf(conf.quorum, ids),
   ]
@@ -167,8 +168,7 @@ function operatorCommands(nodes: number, at: string, limit: number): readonly st
 }
 
 function settingsOf(quorum: QuorumConf, ids: readonly NodeId[]): string[] {
-  // These models have an abstract membership without `Sync`.
-  const settings: string[] = ['speaking: AtOnce']
+  const settings: string[] = []
   if (quorum.expectedVotes !== undefined) settings.push(`expectedVotes: Some(${quorum.expectedVotes})`)
   if (quorum.twoNode) settings.push('twoNode: true')
   if (quorum.waitForAll !== undefined) settings.push(`waitForAll: Some(${quorum.waitForAll})`)

@@ -21,6 +21,17 @@ describe('the shipped models', () => {
     expect((await exploreModel(model, program, machineOf)).unmet).toEqual([])
   })
 
+  test('notice a runtime error in a plan, which the controller survives, unless they plant one', () => {
+    const blind = [...modelsOf(program).values()].filter(
+      ({ expect, groups, monitors, module }) =>
+        expect.verdict !== undefined &&
+        module !== 'cluster/models/failed-plans' &&
+        groups.some(({ stack }) => stack.machines.some(one => one.name === 'Controller')) &&
+        !monitors.some(one => ['SoundPlans', 'NoFailedPlan'].includes(one.name)),
+    )
+    expect(blind.map(one => one.name)).toEqual([])
+  })
+
   test('two-phase commit has the counts that TLC and Stateright give', async () => {
     const count = async (name: string) =>
       (await exploreModel(modelsOf(program).get(name) as never, program, machineOf)).report
