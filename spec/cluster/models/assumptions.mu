@@ -9,7 +9,7 @@ use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/messages: Cluster, SubmitRequest
-use cluster/properties: Activated, ActiveOnce, Deactivated, FencedIsOff
+use cluster/properties: NoFailedPlan, Activated, ActiveOnce, Deactivated, FencedIsOff
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Kill, RoomPort, Rooms, outdatedList
 use cluster/models/cibs: set, sized, value, withOption
@@ -17,6 +17,7 @@ use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/configuration-changes: PairChanges
 use cluster/models/life-cycle: Prepare, RebuiltCluster, ReloadFile, exported
 use cluster/models/world: Command, Console, FragileDisk, LoseDisk, OperatorRequest, Trials, web
+use cluster/models/editor: Editor, PromptDisk
 
 signal StartByHand
 signal ConfirmBlindly(node: Node)
@@ -33,15 +34,16 @@ machine CarelessOperator {
   }
 }
 
-stack Mishandled = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
-  Console, CarelessOperator
+stack Mishandled = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Trials, Console, CarelessOperator
 
 /// The resource runs on node 1 of a pair. That node is put in standby, or its daemon is killed.
 model AssumptionsMet of ClusterGuarantees {
   nodes members: 2 of Mishandled {
     RoomPort { room: 3, quorum: 1, all: 2, lagging: true },
-    Controller { initial: sized(2) },
-    Console { base: sized(2) }
+    Controller { initial: sized(2), comparesPlans: false },
+    Console { base: sized(2) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -49,7 +51,7 @@ model AssumptionsMet of ClusterGuarantees {
     operator Kill at { 1 } <= 1
     operator Command(wish in { Standby }) at { 1 } <= 1
   }
-  monitors ActiveOnce, FencedIsOff
+  monitors ActiveOnce, FencedIsOff, NoFailedPlan
   always eventually recovers: exists n in members: n.up and n.Trials.active
   expect holds, distinct 189
 }

@@ -1,6 +1,6 @@
 /// Checks `cluster/replication/commits`: a change that a fault interrupts does not appear after the cluster has done without it.
 
-use cluster/properties: ChangesKept, InForce
+use cluster/properties: NoFailedPlan, ChangesKept, InForce
 use cluster/revisions: Revision
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, Mend, Part, Tear
 use cluster/models/cibs: bare
@@ -20,13 +20,13 @@ monitor NoRevival {
 
 /// A change reaches only the node that submitted it. That node returns after the others have formed a ring.
 model AbandonedChange of ClusterGuarantees {
-  nodes members { Replicator { tracksCommits: true }, Controller { initial: bare(3) }, Console { base: bare(3) } }
+  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
   world {
     operator Tear(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  monitors ChangesKept, NoRevival
+  monitors ChangesKept, NoRevival, NoFailedPlan
   sometimes abandoned: 1.withAbandonedChanges == { 1 }
   expect holds, distinct 235_126
 }
@@ -51,7 +51,7 @@ model CommittedOnOneDisk of AbandonedAtRestart {
     operator Kill at { 1 } <= 1
     operator LoseDisk(blank in { true, false }) at { 2 } <= 1
   }
-  monitors ChangesKept
+  monitors ChangesKept, NoFailedPlan
   sometimes abandoned: true
   sometimes missed: Replace in 1.acknowledged and not 1.up and 3.writable and 3.revision.epoch == 0
   expect holds, distinct 13_756
@@ -61,7 +61,6 @@ model CommittedOnOneDisk of AbandonedAtRestart {
 model CommittedInPair of ClusterGuarantees {
   nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
-    Replicator { tracksCommits: true },
     Controller { initial: bare(2) },
     Console { base: bare(2) }
   }

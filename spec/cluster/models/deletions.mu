@@ -11,11 +11,12 @@ use cluster/leases: Leases
 use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, RunAgent, SubmitRequest,
   TicketStopped
 use cluster/outcomes: AgentResult, Job
-use cluster/properties: ChangesKept
+use cluster/properties: NoFailedPlan, ChangesKept
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Kill, RoomPort, Rooms
 use cluster/models/cibs: preferringB, sized, ticketed, value, withOption
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, probe
+use cluster/models/editor: ChangeCib, Editor, PromptDisk
 
 const stopTimeout: int = 300_000
 
@@ -84,15 +85,16 @@ machine Services {
   }
 }
 
-stack Serviced = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Services,
-  Console
+stack Serviced = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Services, Console
 
 /// The group is deleted, and the daemon is killed at any time. The stops keep their order and their timeout.
 model GroupDeleted {
   nodes members: 1 of Serviced {
     RoomPort { room: 2, quorum: 1 },
-    Controller { initial: grouped(1, ["files", "web"]) },
-    Console { base: grouped(1, []) }
+    Controller { initial: grouped(1, ["files", "web"]), comparesPlans: false },
+    Console { base: grouped(1, []) },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of Rooms
   world {
@@ -103,7 +105,7 @@ model GroupDeleted {
     operator Kill at members <= 1
     operator Command(wish in { Replace }) at members <= 1
   }
-  monitors ChangesKept
+  monitors ChangesKept, NoFailedPlan
   fair weak deliver, restarts
   fair strong timers
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == size(members)
@@ -161,23 +163,28 @@ machine Renamer {
     names: list<text> = ["mount", "volume"]
   }
   on Rename {
-    emit SubmitRequest(id: 0, order: Configure(cluster: grouped(1, [names[0], "web"]), changed: {}))
+    emit ChangeCib(id: -10, change: Whole(grouped(1, [names[0], "web"]), changed: {}))
     names := drop(names, 1)
   }
 }
 
-stack Renaming = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Services,
-  Renamer
+stack Renaming = RoomPort, FragileDisk, PromptDisk, Editor, Replicator, Leases, FenceScheduler, Fencer, Controller,
+  Executor, Services, Renamer
 
 /// The file system gets a third name before it has stopped under its first.
 model MemberRenamedTwice {
-  nodes members: 1 of Renaming { RoomPort { room: 2, quorum: 1 }, Controller { initial: grouped(1, ["files", "web"]) } }
+  nodes members: 1 of Renaming {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: grouped(1, ["files", "web"]), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
     timers early <= 0
     operator Rename at members <= 2
   }
+  monitors NoFailedPlan
   begins settled: 1.idle and 1.Services.active == { "files", "web" }
   always carriedOut: 1.idle implies 1.Services.active == { "files", "web" }
   sometimes renamed: "volume" in 1.started

@@ -1,6 +1,7 @@
 /// The nodelist and the real controller on three nodes, whose operator edits their files one by one. Node 3 is listed and
 /// delisted. Node 4 is in the CIB and node 5 is not; both are listed, and never start.
 
+use cluster/properties: NoFailedPlan
 use policy/ocf: statusDone
 use totem/types: Ring, Regular, SyncDone
 use votequorum/messages: QuorumChanged
@@ -13,6 +14,7 @@ use cluster/executor: Executor
 use cluster/replication: CibStore, Replicator
 use cluster/fence-scheduler: FenceScheduler
 use cluster/models/cibs: trial, trialNode
+use cluster/models/editor: PromptDisk
 
 /// The payload of a multicast. Abstract views have no sequence numbers, which controllers need, so the members first agree on one.
 type Carried = Highest(seq: int) | Word(msg as "word": ControllerMessage)
@@ -86,7 +88,7 @@ machine Surroundings {
   }
 }
 
-stack ListedNode = Surroundings, Nodelist, CibStore, Replicator, FenceScheduler, Controller, Executor
+stack ListedNode = Surroundings, Nodelist, CibStore, PromptDisk, Replicator, FenceScheduler, Controller, Executor
 
 /// Checks each amendment against an independent record of files, rings and fencing.
 monitor NodelistLaws {
@@ -151,15 +153,20 @@ monitor Silence {
 fn founders(): Cluster = Cluster(source: "", cib: trial(["a", "b", "d"], true, []), hosts: { 1: 0, 2: 1, 4: 2 })
 
 model NodelistRules {
-  nodes old: 2 of ListedNode { Nodelist { listing: original }, Controller { initial: founders() } }
+  nodes old: 2 of ListedNode {
+    Nodelist { listing: original },
+    Controller { initial: founders(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes new: 1 of ListedNode {
     Nodelist { listing: original, entry: Some(trialNode("c")) },
-    Controller { initial: founders() }
+    Controller { initial: founders(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   world {
     views View, Multicast, Deliver
   }
-  monitors NodelistLaws
+  monitors NodelistLaws, NoFailedPlan
   /// NL1, NL4: a node that never starts is neither added nor removed.
   always unseenAsTheyWere: forall n in alive: keys(n.replica.cluster.hosts) - { 3 } == { 1, 2, 4 }
   /// NL5: a removed node leaves no entry in the CIB and no delisting.
@@ -206,7 +213,8 @@ model NodelistOff of NodelistRules {
   nodes 3 of ListedNode {
     Surroundings { file: static },
     Nodelist { listing: static, entry: Some(trialNode("c")) },
-    Controller { initial: founders() }
+    Controller { initial: founders(), comparesPlans: false },
+    Replicator { comparesDigests: false }
   }
   world {
     schedule {
@@ -215,6 +223,6 @@ model NodelistOff of NodelistRules {
     }
     operator Edited(edit in { With, Newer }) at { 1 } <= 2
   }
-  monitors Silence
+  monitors Silence, NoFailedPlan
   expect holds, distinct 220
 }

@@ -1,5 +1,6 @@
 /// Recovery hints on a satellite, for the group of `cluster/models/recovery`.
 
+use cluster/properties: NoFailedPlan
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/messages: Cluster
@@ -10,9 +11,11 @@ use cluster/models/abstract-ring: RoomPort, Rooms, Gone
 use cluster/models/cibs: set, value
 use cluster/models/recovery: Announcements, BaseDies, BaseBreaks, GroupAgents, grouped
 use cluster/models/remote-world: Adopter, Outpost, Snap
+use cluster/models/editor: Editor, PromptDisk
 
 stack GroupSatellite = Outpost, RemoteExecutor, Executor, GroupAgents
-stack GroupParent = RoomPort, Adopter, CibStore, Replicator, RemoteNodes, Controller, Executor, GroupAgents
+stack GroupParent = RoomPort, Adopter, CibStore, PromptDisk, Editor, Replicator, RemoteNodes, Controller, Executor,
+  GroupAgents
 
 fn groupedOnSatellite(): Cluster {
   var cluster = grouped() with { hosts: { 1: 0, 3: 1 } }
@@ -27,7 +30,11 @@ model RemoteSettles {
     GroupAgents { settling: { "service" } }
   }
   nodes room: 1 of Rooms { outside: satellite }
-  nodes members: 1 of GroupParent { RoomPort { room: 2, quorum: 1 }, Controller { initial: groupedOnSatellite() } }
+  nodes members: 1 of GroupParent {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: groupedOnSatellite(), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   world {
     links stream, notice Gone
     timers early <= 0
@@ -37,7 +44,7 @@ model RemoteSettles {
     }
     operator Snap at satellite <= 1
   }
-  monitors Announcements
+  monitors Announcements, NoFailedPlan
   begins runs: "service" in 1.active and 3.Controller.idle
   fair weak deliver
   fair strong timers

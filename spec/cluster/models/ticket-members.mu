@@ -1,5 +1,6 @@
 /// What a site knows of its ticket member, and tickets that an operator handles without one.
 
+use cluster/properties: NoFailedPlan
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/leases: Leases
@@ -8,6 +9,7 @@ use cluster/replication: CibStore, Replicator
 use cluster/ticket-members: MemberIntroduced
 use cluster/models/abstract-ring: RoomPort, Rooms, Gone, Part, Mend
 use cluster/models/cibs: sized
+use cluster/models/editor: PromptDisk
 
 /// An operator's commands.
 signal GiveTicket
@@ -27,11 +29,15 @@ machine TicketOperator {
   }
 }
 
-stack SiteNode = RoomPort, CibStore, Replicator, Leases, Controller, Executor, TicketOperator
+stack SiteNode = RoomPort, CibStore, PromptDisk, Replicator, Leases, Controller, Executor, TicketOperator
 
 /// A member appears beside one node, also while that node is cut off, and may fall silent again.
 model TicketMemberKnown {
-  nodes members: 2 of SiteNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: sized(2) } }
+  nodes members: 2 of SiteNode {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: sized(2), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
@@ -42,6 +48,7 @@ model TicketMemberKnown {
       run Mend at 3
     }
   }
+  monitors NoFailedPlan
   begins acts: forall n in members: n.Controller.phase == Acting and size(n.Controller.members) == 2
   fair weak deliver
   always eventually knownToAll: 3.rings[1] == 3.rings[2] implies 1.managedTickets == 2.managedTickets
@@ -50,7 +57,11 @@ model TicketMemberKnown {
 
 /// One operator ends a standby while another revokes the ticket.
 model TicketsByHand {
-  nodes members: 2 of SiteNode { RoomPort { room: 3, quorum: 2 }, Controller { initial: sized(2) } }
+  nodes members: 2 of SiteNode {
+    RoomPort { room: 3, quorum: 2 },
+    Controller { initial: sized(2), comparesPlans: false },
+    Replicator { comparesDigests: false }
+  }
   nodes room: 1 of Rooms
   world {
     links stream, notice Gone
@@ -59,6 +70,7 @@ model TicketsByHand {
     operator TakeTicket at { 1 } <= 1
     operator ActivateTicket at { 2 } <= 1
   }
+  monitors NoFailedPlan
   begins acts: forall n in members: n.Controller.phase == Acting and size(n.Controller.members) == 2
   always staysRevoked: forall n in members: n.taken implies n.grants == {}
   sometimes granted: 2.grants != {}

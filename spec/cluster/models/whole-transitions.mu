@@ -1,6 +1,7 @@
 /// Without a fault or a command, a transition runs to its end, even if another one has to follow. A plan that is made halfway differs
 /// from the dry run: a resource that has stopped for a restart has lost its stickiness, and may move.
 
+use cluster/properties: NoFailedPlan
 use cluster/dry-runs: RoleChange, changesRole
 use cluster/messages: Execute, Planned
 use cluster/steps: stepsIn
@@ -32,14 +33,15 @@ const demoting: Features = Features(promotion: "score", notification: true, chan
 model ReloadAfterDemotion {
   nodes members: 2 of DirectedNode {
     RoomPort { room: 3, quorum: 2, joinsAtStart: false },
-    Controller { initial: clusterWith(demoting, false) },
-    DirectedHost { features: demoting }
+    Controller { initial: clusterWith(demoting, false), comparesPlans: false },
+    DirectedHost { features: demoting },
+    Replicator { comparesDigests: false }
   }
   nodes room: 1 of DirectedRoom { Director { features: demoting, mishaps: {} } }
   world {
     links stream, one order
   }
-  monitors WholeTransitions
+  monitors WholeTransitions, NoFailedPlan
   fair weak deliver
   fair strong timers
   always eventually reloads:

@@ -53,7 +53,8 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
   const votes = nodes.map((node, i) => `${i + 1}: ${node.votes}`)
   const settings = [
     `votes: { ${votes.join(', ')} }`,
-    ...(late ? ['speaking: InTurn'] : []),
+    // These models have an abstract membership, without the machine `Sync` that the deployed value waits for.
+    `speaking: ${late ? 'InTurn' : 'AtOnce'}`,
     ...(promises === 'corosync31' ? ['promises: Corosync31'] : []),
     ...settingsOf(conf.quorum, ids),
   ]
